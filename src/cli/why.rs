@@ -81,7 +81,7 @@ fn change_to_json(change: &ChangeReport) -> Value {
         "query": change.query,
         "sentence": change.sentence,
     });
-    if let Verdict::Luck { recurs, .. } = change.verdict {
+    if let Verdict::TimingDependent { recurs, .. } = change.verdict {
         object["recurs"] = json!(recurs);
     }
     object

@@ -206,8 +206,8 @@ pub fn n_clients(steps: &[Step], at_least: u8) -> u8 {
         });
         count
     };
-    let needed = |step: &Step| match &step.deed {
-        Action::Ask(request) => request.client + 1,
+    let needed = |step: &Step| match &step.action {
+        Action::Request(request) => request.client + 1,
         Action::Partition(links) | Action::Hold(HoldTarget::Links(links)) => clients_in(links),
         _ => 0,
     };

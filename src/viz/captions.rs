@@ -15,9 +15,9 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
     let names = Names::of(recording);
     let operation = |op: OpId| recording.operations().get(op.0 as usize);
 
-    let sentence = match event.what {
+    let sentence = match event.kind {
         EventKind::Sent(message) => Some(message_sentence(recording, message)),
-        EventKind::Step(step) => Some(action_caption(&recording.steps()[usize::from(step)].deed, names)),
+        EventKind::Step(step) => Some(action_caption(&recording.steps()[usize::from(step)].action, names)),
         EventKind::Leads { replica, term } if is_repeat(recording, event) => {
             Some(format!("{} still believes that it is the leader for term {term}", names.server(replica)))
         }
@@ -41,16 +41,16 @@ pub fn event_caption(recording: &dyn Recording, event: &Event) -> String {
 /// Returns whether the same thing has happened at an earlier time.
 fn is_repeat(recording: &dyn Recording, event: &Event) -> bool {
     let mut earlier = recording.events().iter().take_while(|other| other.at < event.at);
-    earlier.any(|other| other.what == event.what)
+    earlier.any(|other| other.kind == event.kind)
 }
 
 fn message_that(recording: &dyn Recording, message: MessageId, happens: &str) -> String {
     let names = Names::of(recording);
-    let record = recording.journey(message);
+    let record = recording.message_record(message);
     format!("The message from {} to {} {happens}", names.name(record.from), names.name(record.to))
 }
 
-fn request_sentence(Operation { client, replica, action, key, .. }: &Operation, names: Names) -> String {
+fn request_sentence(Operation { client, replica, command: action, key, .. }: &Operation, names: Names) -> String {
     let request = match action {
         Command::Add(word) => format!("add {word} to {key}"),
         Command::Withdraw(amount) => format!("withdraw {amount}"),
@@ -61,7 +61,7 @@ fn request_sentence(Operation { client, replica, action, key, .. }: &Operation, 
 }
 
 /// Names an operation: `Ana’s write of x=3`.
-pub fn request_name(Operation { action, key, client, .. }: &Operation) -> String {
+pub fn request_name(Operation { command: action, key, client, .. }: &Operation) -> String {
     let client = display_name(Endpoint::Client(*client));
     match action {
         Command::Read => format!("{client}’s read of {key}"),
@@ -74,12 +74,12 @@ pub fn request_name(Operation { action, key, client, .. }: &Operation) -> String
 
 /// Describes how an operation ended, without a full stop: `Ana’s write of x=3 was acknowledged`.
 pub fn result_sentence(recording: &dyn Recording, operation: &Operation) -> String {
-    let Operation { action, outcome, .. } = operation;
+    let Operation { command, outcome, .. } = operation;
     let shortfall = |n_answers: &u8, n_needed: &u8| match n_answers {
         0 => "no replica answered".to_owned(),
         n => format!("only {n} of the {n_needed} required replicas answered"),
     };
-    let result = match (action, outcome) {
+    let result = match (command, outcome) {
         (Command::Read, Outcome::Done(_)) => format!("returned {outcome}"),
         (Command::Withdraw(_), Outcome::Done(_)) => "was paid out".to_owned(),
         (_, Outcome::Done(_)) => "was acknowledged".to_owned(),
@@ -97,12 +97,12 @@ pub fn result_sentence(recording: &dyn Recording, operation: &Operation) -> Stri
 
 /// Describes a message, and why it is lost if it is.
 pub fn message_sentence(recording: &dyn Recording, message: MessageId) -> String {
-    let record = recording.journey(message);
+    let record = recording.message_record(message);
     let names = Names::of(recording);
     let [from, to] = [record.from, record.to].map(|end| names.name(end));
-    let fate = match record.fate {
-        DeliveryStatus::Underway | DeliveryStatus::Delivered => String::new(),
-        DeliveryStatus::Cut => ", but the link is cut".to_owned(),
+    let ending = match record.status {
+        DeliveryStatus::InFlight | DeliveryStatus::Delivered => String::new(),
+        DeliveryStatus::Partitioned => ", but the link is cut".to_owned(),
         DeliveryStatus::Lost | DeliveryStatus::Dropped => ", but the message is lost".to_owned(),
         DeliveryStatus::Down => format!(", but {to} is down"),
     };
@@ -113,7 +113,7 @@ pub fn message_sentence(recording: &dyn Recording, message: MessageId) -> String
             .and_then(|narrated| narrated.trace.message_sentence(message, names))
             .unwrap_or_else(|| format!("{from} sends “{}” to {to}", names.replace_ids(&recording.label(message)))),
     };
-    sentence + &fate
+    sentence + &ending
 }
 
 /// Describes a scenario action.
@@ -122,7 +122,7 @@ pub fn action_caption(action: &Action, names: Names) -> String {
     match action {
         Action::Crash(id) => format!("{} crashes", server(*id)),
         Action::Restart(id) => format!("{} restarts", server(*id)),
-        Action::Stand(id) => format!("{} starts an election", server(*id)),
+        Action::ElectionTimeout(id) => format!("{} starts an election", server(*id)),
         Action::Slow(id, Tick::ZERO) => format!("{} is back to normal speed", server(*id)),
         Action::Slow(id, by) => format!("Each message to {} takes {} ms longer", server(*id), ms(*by)),
         Action::Skew(id, 0) => format!("The clock of {} is correct again", server(*id)),
@@ -141,7 +141,7 @@ pub fn action_caption(action: &Action, names: Names) -> String {
         Action::Release(_) => "The held messages are released".to_owned(),
         Action::Drop(_) => "A message is dropped".to_owned(),
         Action::Duplicate(_) => "A message is duplicated".to_owned(),
-        Action::Ask(ask) => format!("{} sends a request", display_name(Endpoint::Client(ask.client))),
+        Action::Request(ask) => format!("{} sends a request", display_name(Endpoint::Client(ask.client))),
     }
 }
 
@@ -179,7 +179,7 @@ mod tests {
         let index = small_run().index();
         let recording = index.recording();
         let sentences: Vec<String> =
-            (1..recording.journeys().len()).map(|at| message_sentence(recording, MessageId(at as u32))).collect();
+            (1..recording.messages().len()).map(|at| message_sentence(recording, MessageId(at as u32))).collect();
         expect_test::expect![[r#"
             A sends “Fetch x” to B
             A sends “Fetch x” to C, but the link is cut

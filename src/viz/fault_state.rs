@@ -84,7 +84,7 @@ impl ClusterState {
     /// Returns the state after all events up to and including `at`.
     pub fn at(recording: &dyn Recording, at: Tick) -> ClusterState {
         let events = recording.events().iter().take_while(|event| event.at <= at);
-        let steps = events.filter_map(|event| match event.what {
+        let steps = events.filter_map(|event| match event.kind {
             EventKind::Step(step) => recording.steps().get(usize::from(step)),
             _ => None,
         });
@@ -103,7 +103,7 @@ impl ClusterState {
         leaderships: &[LeadershipInterval],
     ) -> ClusterState {
         let mut state = ClusterState::initial(recording);
-        steps.for_each(|step| state.apply(recording, &step.deed));
+        steps.for_each(|step| state.apply(recording, &step.action));
         for leadership in leaderships.iter().filter(|leadership| leadership.is_at(at)) {
             state.change(leadership.replica, |replica| replica.term = Some(leadership.term));
         }
@@ -140,7 +140,7 @@ impl ClusterState {
         let mut spans: Vec<FaultSpan> = Vec::new();
         for (at, step) in index.steps_until(index.end()) {
             let before = state.faults();
-            state.apply(index.recording(), &step.deed);
+            state.apply(index.recording(), &step.action);
             let after = state.faults();
             for span in &mut spans {
                 if span.to.is_none() && !after.contains(&span.fault) {
@@ -184,11 +184,11 @@ impl ClusterState {
                 // Releasing a link also releases the messages held individually on it.
                 for_each_link(links, &mut |from, to| {
                     self.held_messages.retain(|held| {
-                        recording.journeys().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
+                        recording.messages().get(held.0 as usize).is_none_or(|it| (it.from, it.to) != (from, to))
                     });
                 });
             }
-            Action::Stand(_) | Action::Drop(_) | Action::Duplicate(_) | Action::Ask(_) => {}
+            Action::ElectionTimeout(_) | Action::Drop(_) | Action::Duplicate(_) | Action::Request(_) => {}
         }
     }
 
@@ -268,7 +268,7 @@ mod tests {
         let is_held = |steps: &str| {
             let index = TestTrace::new(3, 1, steps);
             let index = index
-                .message("r0 > r1", "Store", (0, 9), faultline_model::trace::DeliveryStatus::Underway, None)
+                .message("r0 > r1", "Store", (0, 9), faultline_model::trace::DeliveryStatus::InFlight, None)
                 .index();
             ClusterState::from_index(&index, ms(9)).is_message_held(MessageId(0))
         };

@@ -46,7 +46,7 @@ impl Shape {
 
 /// Returns the style of a message, or [`OTHER`] if its type is not in `styles`.
 pub fn style_of(index: &TraceIndex, styles: &[MessageStyle], message: MessageId) -> MessageStyle {
-    let record = index.recording().journey(message);
+    let record = index.recording().message_record(message);
     match (record.from, record.to) {
         (Endpoint::Client(_), _) => CLIENT_REQUEST,
         (_, Endpoint::Client(_)) => CLIENT_RESPONSE,

@@ -80,8 +80,8 @@ impl Recording for Narrated {
         self.trace.events()
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
-        self.trace.journeys()
+    fn messages(&self) -> &[MessageRecord] {
+        self.trace.messages()
     }
 
     fn operations(&self) -> &[Operation] {
@@ -109,7 +109,7 @@ impl Recording for Narrated {
     }
 
     fn label(&self, message: MessageId) -> String {
-        let record = self.journey(message);
+        let record = self.message_record(message);
         let is_response =
             |read: &&Operation| record.to == Endpoint::Client(read.client) && record.ended == read.returned;
         let read = self.timed_out_reads.iter().map(|op| &self.operations()[op.0 as usize]).find(is_response);

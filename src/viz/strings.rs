@@ -178,7 +178,7 @@ pub fn playhead_caption(index: &TraceIndex, now: Tick) -> String {
 
 /// Describes a run whose log has no line yet at `now`.
 pub fn before_first_event(index: &TraceIndex, now: Tick) -> &'static str {
-    match index.recording().journeys().first() {
+    match index.recording().messages().first() {
         Some(first) if first.sent < now => "Only routine messages have been sent so far.",
         _ => "Nothing has happened yet.",
     }
@@ -284,7 +284,7 @@ pub fn summary_at(index: &TraceIndex, at: Tick) -> String {
 
 /// Describes a message with its sender and receiver: `A → B Store x=7`.
 pub fn message_summary(index: &TraceIndex, message: MessageId) -> String {
-    let record = index.recording().journey(message);
+    let record = index.recording().message_record(message);
     Names::of(index.recording()).replace_ids(&format!(
         "{} → {} {}",
         record.from,
@@ -296,11 +296,11 @@ pub fn message_summary(index: &TraceIndex, message: MessageId) -> String {
 /// Describes a message's delivery status.
 pub fn delivery_status(record: &MessageRecord, names: Names) -> String {
     let ended = ms(record.ended.unwrap_or(record.due));
-    match record.fate {
-        DeliveryStatus::Underway => "still in flight".into(),
+    match record.status {
+        DeliveryStatus::InFlight => "still in flight".into(),
         DeliveryStatus::Delivered if record.was_held => format!("held, arrives at {ended} ms"),
         DeliveryStatus::Delivered => format!("arrives at {ended} ms"),
-        DeliveryStatus::Cut => "lost: the link is cut".into(),
+        DeliveryStatus::Partitioned => "lost: the link is cut".into(),
         DeliveryStatus::Lost => "lost at random".into(),
         DeliveryStatus::Dropped => "dropped".into(),
         DeliveryStatus::Down => format!("lost: {} is down", names.name(record.to)),
@@ -310,7 +310,7 @@ pub fn delivery_status(record: &MessageRecord, names: Names) -> String {
 /// Formats a client's result: `done`, or the values read.
 pub fn answer(recording: &dyn Recording, operation: &Operation) -> String {
     match &operation.outcome {
-        Outcome::Done(_) if operation.action.is_write() => "done".into(),
+        Outcome::Done(_) if operation.command.is_write() => "done".into(),
         _ => outcome_text(recording, operation),
     }
 }

@@ -14,7 +14,7 @@ use super::playback::trace_index::TraceIndex;
 #[derive(Debug, Clone, Default)]
 pub struct TestTrace {
     events: Vec<Event>,
-    journeys: Vec<MessageRecord>,
+    messages: Vec<MessageRecord>,
     labels: Vec<String>,
     operations: Vec<Operation>,
     steps: Vec<Step>,
@@ -41,7 +41,7 @@ impl TestTrace {
 
     fn push_event(&mut self, at: Tick, kind: EventKind) {
         let position = self.events.partition_point(|event| event.at <= at);
-        self.events.insert(position, Event { at, what: kind });
+        self.events.insert(position, Event { at, kind });
     }
 
     /// Adds a message on a route such as `r0 > r1`, with its send and due times, its delivery status and when that was
@@ -56,12 +56,12 @@ impl TestTrace {
     ) -> TestTrace {
         let (from, to) = route.split_once(" > ").expect("two ends");
         let end = |text: &str| text.parse::<Endpoint>().expect("an endpoint");
-        let id = MessageId(self.journeys.len() as u32);
+        let id = MessageId(self.messages.len() as u32);
         let was_held = ended.is_none_or(|ended| ended > due);
         let sent = ms(sent);
         let due = ms(due);
         let ended = ended.map(ms);
-        self.journeys.push(MessageRecord { from: end(from), to: end(to), sent, due, ended, fate: status, was_held });
+        self.messages.push(MessageRecord { from: end(from), to: end(to), sent, due, ended, status, was_held });
         self.labels.push(label.to_owned());
         self.push_event(sent, EventKind::Sent(id));
         if was_held {
@@ -85,7 +85,7 @@ impl TestTrace {
             client,
             replica: client % self.n_replicas,
             key: "x".parse::<ShortStr>().expect("a key"),
-            action: Command::Read,
+            command: Command::Read,
             invoked: ms(invoked),
             received: None,
             returned: returned.map(ms),
@@ -110,8 +110,8 @@ impl Recording for TestTrace {
         &self.events
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
-        &self.journeys
+    fn messages(&self) -> &[MessageRecord] {
+        &self.messages
     }
 
     fn operations(&self) -> &[Operation] {
@@ -147,8 +147,8 @@ impl Recording for TestTrace {
     }
 
     fn sentence(&self, event: &Event) -> String {
-        match event.what {
-            EventKind::Step(step) => self.steps[usize::from(step)].deed.to_string(),
+        match event.kind {
+            EventKind::Step(step) => self.steps[usize::from(step)].action.to_string(),
             EventKind::Sent(message) => format!("{message} {} is sent", self.label(message)),
             EventKind::Invoked(op) | EventKind::Returned(op) => format!("{}", self.operations[op.0 as usize]),
             other => format!("{other:?}"),
@@ -166,10 +166,10 @@ pub fn small_run() -> TestTrace {
     TestTrace::new(3, 2, "0 hold r1 > r0;2 partition r0 c0 | r2;5 crash r2;9 release;10 restart r2;11 heal")
         .message("c0 > r0", "read x", (0, 1), DeliveryStatus::Delivered, Some(1))
         .message("r0 > r1", "Fetch x", (1, 4), DeliveryStatus::Delivered, Some(4))
-        .message("r0 > r2", "Fetch x", (2, 6), DeliveryStatus::Cut, Some(2))
+        .message("r0 > r2", "Fetch x", (2, 6), DeliveryStatus::Partitioned, Some(2))
         .message("r1 > r0", "Fetched x=7", (4, 7), DeliveryStatus::Delivered, Some(9))
         .message("r1 > r2", "Gossip", (4, 8), DeliveryStatus::Down, Some(8))
-        .message("r2 > r1", "Gossip", (4, 12), DeliveryStatus::Underway, None)
+        .message("r2 > r1", "Gossip", (4, 12), DeliveryStatus::InFlight, None)
         .message("r0 > c0", "7", (9, 12), DeliveryStatus::Delivered, Some(12))
         .read(0, 0, Some(12))
         .read(1, 3, None)

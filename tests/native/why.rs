@@ -30,7 +30,7 @@ fn wrong_reads(facts: &RunFacts) -> Vec<OpId> {
     let order = WriteOrder::new(facts.operations());
     let violations =
         [stale_read::check(&order), monotonic_reads::check(&order)].into_iter().flat_map(|it| it.violations);
-    let is_shown = |op: &OpId| matches!(facts.operation(*op).action, Command::Read | Command::Withdraw(_));
+    let is_shown = |op: &OpId| matches!(facts.operation(*op).command, Command::Read | Command::Withdraw(_));
     violations.map(|violation| violation.operations[0]).filter(is_shown).collect()
 }
 

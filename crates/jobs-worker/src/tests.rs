@@ -154,13 +154,13 @@ fn a_search_in_a_worker_matches_the_main_thread() {
     let short = Scope { n_steps: 2, n_late: 0, n_long: 0, special: 1, can_stand: true };
     assert!(!is_found(SearchSpec { scope: short, ..search_spec(consensus, Property::Linearizable) }));
     let raft = search_spec(Raft::new(3), Property::NoAckedWriteLost);
-    let long = Some(DeepSearch::new(raft.protocol.heartbeat));
-    assert!(!is_found(SearchSpec { scope: Scope { n_long: 3, ..short }, long, ..raft }));
+    let deep_search = Some(DeepSearch::new(raft.protocol.heartbeat));
+    assert!(!is_found(SearchSpec { scope: Scope { n_long: 3, ..short }, deep_search, ..raft }));
 }
 
 #[test]
 fn raft_trials_give_the_same_result_on_any_number_of_cores() {
-    let raft = Raft { rules: SafetyRules::without(SafetyRule::NewestLog), ..Raft::new(3) };
+    let raft = Raft { rules: SafetyRules::without(SafetyRule::ElectionRestriction), ..Raft::new(3) };
     let setup = Setup { n_clients: 3, ..Setup::default() };
     let lost = job::run(Trials::new(raft, setup.clone()));
     assert!((1..1_000).contains(&lost.len()), "{} runs lose something", lost.len());
@@ -184,7 +184,7 @@ fn placement_and_rebalancing_match_the_main_thread() {
         dataset: Dataset { kind: DataKind::Posts, n: 5_000, seed: 1 },
         access: Access::Celebrity { percent: 30 },
         n_shards: 60,
-        salting: Some(Salting { n_hot: 1, m: 10, side: SaltPosition::InFront }),
+        salting: Some(Salting { n_hot: 1, m: 10, position: SaltPosition::InFront }),
         n_displayed: 200,
     };
     assert_eq!(Browser::new(2).run(&[task]), [run_locally(task)]);
@@ -261,7 +261,7 @@ fn a_worker_failure_fails_every_batch_until_the_pool_resets() {
 #[test]
 fn a_worker_refuses_unsupported_or_malformed_requests() {
     let spec = SearchSpec {
-        long: Some(DeepSearch::new(Tick(1))),
+        deep_search: Some(DeepSearch::new(Tick(1))),
         ..search_spec(leaderless::WithOptions::from(Leaderless::new(3, 1, 1)), Property::NoStaleRead)
     };
     let unsupported = message::encode_request(&SearchTask::from(spec));

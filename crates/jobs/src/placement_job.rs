@@ -8,14 +8,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_model::job::Job;
-use faultline_model::placement::access::{Access, Traffic, TrafficJob, first_part, traffic};
+use faultline_model::placement::access::{Access, Traffic, TrafficJob, partition_key, traffic};
 use faultline_model::placement::dataset::{DataKind, Dataset, GenerationJob, generate, poster};
 use faultline_model::placement::fan_out::{FanOut, FanOutJob, Request, measure};
 use faultline_model::placement::key_import::ImportedKeys;
 use faultline_model::placement::keys::Keys;
 use faultline_model::placement::load::{Bytes, Data, LoadJob, ShardLoads, loads};
 use faultline_model::placement::salt::{HotName, SaltJob, Salting, salt};
-use faultline_model::placement::strategy::{Placer, placer};
+use faultline_model::placement::strategy::{Partitioner, partitioner};
 use faultline_model::placement::timestamps::DAY_S;
 use serde::{Deserialize, Serialize};
 
@@ -70,7 +70,7 @@ pub struct PlacementResult {
     /// `None` for imported keys.
     pub kind: Option<DataKind>,
     pub n_keys: usize,
-    pub placer: Rc<Placer>,
+    pub partitioner: Rc<Partitioner>,
     /// The loads per strategy, after any salting.
     pub loads: Vec<ShardLoads>,
     /// The loads before salting. Empty if nothing is salted.
@@ -109,7 +109,7 @@ pub struct PlacementJob {
 enum PlacementPhase {
     Generate(GenerationJob),
     Traffic(Rc<Keys>, TrafficJob),
-    Place(LoadJob, Data, Rc<Placer>),
+    Place(LoadJob, Data, Rc<Partitioner>),
     Salt(SaltJob, Rc<Keys>, PlacementResult),
     FanOut(FanOutJob, Rc<Keys>, PlacementResult),
 }
@@ -130,9 +130,9 @@ impl Job for PlacementJob {
                 let traffic = traffic_job.advance(units)?;
                 self.phase = Some(self.start_placement(keys, traffic));
             }
-            PlacementPhase::Place(load_job, data, placer) => {
+            PlacementPhase::Place(load_job, data, partitioner) => {
                 let loads = load_job.advance(units)?;
-                let result = PlacementResult::new(data, placer.clone(), loads, self.task.n_displayed);
+                let result = PlacementResult::new(data, partitioner.clone(), loads, self.task.n_displayed);
                 let data = data.clone();
                 self.phase = Some(self.start_salting(data, result));
             }
@@ -212,16 +212,16 @@ impl PlacementJob {
             Some(bytes) => Bytes::Of(Rc::new(bytes)),
             None => Bytes::Each(self.kind.map_or(1, DataKind::record_bytes)),
         };
-        let placer = Rc::new(placer(&keys, self.kind, self.task.n_shards, self.task.dataset.seed));
+        let partitioner = Rc::new(partitioner(&keys, self.kind, self.task.n_shards, self.task.dataset.seed));
         let data = Data { kind: self.kind, keys, traffic: Rc::new(traffic), bytes };
-        PlacementPhase::Place(loads(&data, placer.clone()), data, placer)
+        PlacementPhase::Place(loads(&data, partitioner.clone()), data, partitioner)
     }
 
     /// Starts the salting phase, or skips to measuring fan-out.
     fn start_salting(&self, data: Data, result: PlacementResult) -> PlacementPhase {
         match self.task.salting {
             Some(salting) => {
-                let salting = salt(&data, result.placer.clone(), salting, result.loads.clone());
+                let salting = salt(&data, result.partitioner.clone(), salting, result.loads.clone());
                 PlacementPhase::Salt(salting, data.keys, result)
             }
             None => start_fan_out(data.keys, result),
@@ -230,7 +230,7 @@ impl PlacementJob {
 }
 
 impl PlacementResult {
-    fn new(data: &Data, placer: Rc<Placer>, loads: Vec<ShardLoads>, n_displayed: usize) -> PlacementResult {
+    fn new(data: &Data, partitioner: Rc<Partitioner>, loads: Vec<ShardLoads>, n_displayed: usize) -> PlacementResult {
         let pick = |at: u32| {
             let Traffic { reads, writes } = &*data.traffic;
             let key = data.keys.get(at as usize).to_vec();
@@ -241,7 +241,7 @@ impl PlacementResult {
         PlacementResult {
             kind: data.kind,
             n_keys: data.keys.len(),
-            placer,
+            partitioner,
             loads,
             unsalted: Vec::new(),
             hot: Vec::new(),
@@ -273,7 +273,7 @@ fn start_fan_out(keys: Rc<Keys>, result: PlacementResult) -> PlacementPhase {
         QueryKind::Next => Request::Next(middle.to_vec(), N_NEXT),
         QueryKind::Group => group_query(&result),
     };
-    PlacementPhase::FanOut(measure(request, keys.clone(), result.placer.clone()), keys, result)
+    PlacementPhase::FanOut(measure(request, keys.clone(), result.partitioner.clone()), keys, result)
 }
 
 /// Builds the query for related keys, which depends on the dataset's kind.
@@ -285,7 +285,7 @@ fn group_query(result: &PlacementResult) -> Request {
         Some(DataKind::Sensors) => Request::Range(middle[..13].to_vec(), [&middle[..13], b":9"].concat()),
         Some(DataKind::Users) => Request::Range(middle[..10].to_vec(), [&middle[..10], b":"].concat()),
         Some(DataKind::Names) => Request::Range(middle[..2].to_vec(), [&middle[..2], b"~"].concat()),
-        None if middle.contains(&b'/') => Request::all_of(first_part(middle)),
+        None if middle.contains(&b'/') => Request::all_of(partition_key(middle)),
         None => {
             Request::Range(middle[..middle.len().min(1)].to_vec(), [&middle[..middle.len().min(1)], b"\xff"].concat())
         }

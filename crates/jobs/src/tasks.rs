@@ -79,8 +79,15 @@ pub struct SearchTask<P> {
 }
 
 impl<P: Protocol> From<SearchSpec<P>> for SearchTask<P> {
-    fn from(SearchSpec { protocol, setup, n_homes, property, scope, long }: SearchSpec<P>) -> SearchTask<P> {
-        SearchTask { protocol, setup, n_homes, property, scope, heartbeat: long.map(|long| long.heartbeat()) }
+    fn from(SearchSpec { protocol, setup, n_homes, property, scope, deep_search }: SearchSpec<P>) -> SearchTask<P> {
+        SearchTask {
+            protocol,
+            setup,
+            n_homes,
+            property,
+            scope,
+            heartbeat: deep_search.map(|deep_search| deep_search.heartbeat()),
+        }
     }
 }
 
@@ -90,11 +97,11 @@ impl<P: Searchable> Task for SearchTask<P> {
 
     fn into_job(self) -> Option<impl Job<Output = SearchResult> + 'static> {
         let SearchTask { protocol, setup, n_homes, property, scope, heartbeat } = self;
-        let long = match heartbeat {
+        let deep_search = match heartbeat {
             Some(heartbeat) => Some(P::deep_search(heartbeat)?),
             None => None,
         };
-        Some(Search::new(SearchSpec { protocol, setup, n_homes, property, scope, long }))
+        Some(Search::new(SearchSpec { protocol, setup, n_homes, property, scope, deep_search }))
     }
 }
 

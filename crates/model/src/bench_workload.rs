@@ -42,7 +42,7 @@ pub fn raft(seed: u64) -> Load {
 
 fn measure<P: Protocol>(protocol: &P, setup: &Setup) -> Load {
     let trace = run(protocol, setup).trace;
-    let is_delivery = |event: &&Event| matches!(event.what, EventKind::Delivered(_));
+    let is_delivery = |event: &&Event| matches!(event.kind, EventKind::Delivered(_));
     Load {
         n_operations: trace.operations.len(),
         n_events: trace.events.len(),

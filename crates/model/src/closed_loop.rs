@@ -30,7 +30,7 @@ use crate::ids::{OpId, ShortStr};
 use crate::protocol::Protocol;
 use crate::scenario::ClientRequest;
 use crate::tick::Tick;
-use crate::world::{Run, Setup, World};
+use crate::world::{Run, Setup, Simulator};
 
 /// A repeating sequence of client requests. A round ends when every request has completed or timed out.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -42,9 +42,8 @@ pub struct Round {
     pub period: Tick,
     /// Service time per message. A replica's sends are delayed by this for each message it has handled in the round. A
     /// replica that missed a write has done less work, so it replies first, as an idle server would.
-    #[doc(alias = "service_time")]
-    pub work: Tick,
-    /// Number of replicas, counted from `r0`, to which `work` applies.
+    pub service_time: Tick,
+    /// Number of replicas, counted from `r0`, to which `service_time` applies.
     pub n_workers: u8,
 }
 
@@ -66,8 +65,7 @@ pub struct RoundRequest {
 pub enum RequestTarget {
     Replica(u8),
     /// Round-robin over the first `n` replicas, advancing once per round.
-    #[doc(alias = "RoundRobin")]
-    InTurn(u8),
+    RoundRobin(u8),
     /// The most recently elected leader, even if it is down.
     Leader,
 }
@@ -122,15 +120,15 @@ pub struct Timing {
     /// This lets a run keep its timing when its replicas get other ids. It should be a permutation. It does not apply
     /// to links that a replica uses as it starts.
     pub stream_id: fn(u8) -> u8,
-    /// The longest delay that [`Round::work`] adds to a message, however many the replica has handled.
-    pub work_max: Tick,
+    /// The longest delay that [`Round::service_time`] adds to a message, however many the replica has handled.
+    pub service_time_max: Tick,
     /// The counter's value before the first [`Request::Count`].
     pub initial_count: i64,
 }
 
 impl Default for Timing {
     fn default() -> Timing {
-        Timing { stream_id: std::convert::identity, work_max: Tick(u64::MAX), initial_count: 0 }
+        Timing { stream_id: std::convert::identity, service_time_max: Tick(u64::MAX), initial_count: 0 }
     }
 }
 
@@ -146,16 +144,16 @@ pub fn play_timed<P: Protocol>(
     watch: &mut dyn FnMut(&ReplicaSnapshot<P>),
 ) -> Run<P> {
     let [first, later @ ..] = phases else { panic!("a run needs at least one phase") };
-    let mut world = World::new(&first.protocol, setup);
-    world.network.stream_id = timing.stream_id;
-    world.start_closed_loop(ClosedLoop::new(&first.protocol, &first.round, setup.n_replicas, timing));
+    let mut simulator = Simulator::new(&first.protocol, setup);
+    simulator.network.stream_id = timing.stream_id;
+    simulator.start_closed_loop(ClosedLoop::new(&first.protocol, &first.round, setup.n_replicas, timing));
     for phase in later.iter().filter(|phase| phase.from <= until) {
         // Events due at the same instant happen before the change.
-        world.advance_watched(phase.from, watch);
-        world.change_closed_loop(&phase.protocol, &phase.round);
+        simulator.advance_watched(phase.from, watch);
+        simulator.change_closed_loop(&phase.protocol, &phase.round);
     }
-    world.advance_watched(until, watch);
-    world.finish()
+    simulator.advance_watched(until, watch);
+    simulator.finish()
 }
 
 /// State of a simulation's closed-loop clients.
@@ -170,7 +168,7 @@ pub(crate) struct ClosedLoop<'a, P: Protocol> {
     requests: Vec<Progress>,
     /// Messages handled by each replica in this round.
     handled: Vec<u32>,
-    work_max: Tick,
+    service_time_max: Tick,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -190,7 +188,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
             n_counted: timing.initial_count,
             requests: Vec::new(),
             handled: vec![0; usize::from(n_replicas)],
-            work_max: timing.work_max,
+            service_time_max: timing.service_time_max,
         }
     }
 
@@ -215,7 +213,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
         let RoundRequest { client, whom, key, request, .. } = self.round.turns.get(usize::from(index))?;
         let replica = match *whom {
             RequestTarget::Replica(replica) => replica,
-            RequestTarget::InTurn(n) => (self.number % u32::from(n.max(1))) as u8,
+            RequestTarget::RoundRobin(n) => (self.number % u32::from(n.max(1))) as u8,
             RequestTarget::Leader => leader,
         };
         let action = match *request {
@@ -251,6 +249,6 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
 
     /// Returns the delay that the replica's work in this round adds to its sends.
     pub fn delay(&self, replica: u8) -> Tick {
-        Tick(self.round.work.0 * u64::from(self.handled[usize::from(replica)])).min(self.work_max)
+        Tick(self.round.service_time.0 * u64::from(self.handled[usize::from(replica)])).min(self.service_time_max)
     }
 }

@@ -108,8 +108,8 @@ impl Setup {
         if let Some((step, replica)) = missing {
             return Err(SetupError::Replica { step, replica, n_replicas });
         }
-        let client_counts = steps.iter().filter_map(|step| match &step.deed {
-            Action::Ask(request) => Some(request.client + 1),
+        let client_counts = steps.iter().filter_map(|step| match &step.action {
+            Action::Request(request) => Some(request.client + 1),
             _ => None,
         });
         let n_clients = client_counts.max().unwrap_or(1);

@@ -27,18 +27,17 @@ pub enum Step {
     /// Records the idempotency key.
     Note,
     /// Acknowledges the message, which removes it from the queue.
-    #[doc(alias = "ack")]
-    Confirm,
+    Ack,
 }
 
 /// All permutations of the three steps.
 pub const ORDERS: [[Step; 3]; 6] = [
-    [Step::Pay, Step::Note, Step::Confirm],
-    [Step::Pay, Step::Confirm, Step::Note],
-    [Step::Note, Step::Pay, Step::Confirm],
-    [Step::Note, Step::Confirm, Step::Pay],
-    [Step::Confirm, Step::Pay, Step::Note],
-    [Step::Confirm, Step::Note, Step::Pay],
+    [Step::Pay, Step::Note, Step::Ack],
+    [Step::Pay, Step::Ack, Step::Note],
+    [Step::Note, Step::Pay, Step::Ack],
+    [Step::Note, Step::Ack, Step::Pay],
+    [Step::Ack, Step::Pay, Step::Note],
+    [Step::Ack, Step::Note, Step::Pay],
 ];
 
 /// Scope of the idempotency key.
@@ -69,22 +68,18 @@ pub struct Plan {
     /// Order of the steps; each occurs once.
     pub order: [Step; 3],
     /// Two steps that form one atomic transaction, executed at the position of the earlier one.
-    #[doc(alias = "transaction")]
-    pub tied: Option<[Step; 2]>,
+    pub transaction: Option<[Step; 2]>,
     /// Scope of the idempotency key.
-    #[doc(alias = "idempotency_key")]
-    pub numbered: KeyScope,
+    pub idempotency_key: KeyScope,
     pub first_try: FirstTry,
-    /// Visibility timeout: how long the queue waits for an acknowledgement before it redelivers. Must be positive.
-    #[doc(alias = "visibility_timeout")]
-    pub hidden: Tick,
+    /// How long the queue waits for an acknowledgement before it redelivers. Must be positive.
+    pub visibility_timeout: Tick,
     /// Deliveries after which the payment is dead-lettered; at least 1.
     pub tries_max: u8,
     /// Duration of the charge.
     pub work: Tick,
     /// Time to live of a recorded key; `None` means for ever.
-    #[doc(alias = "ttl")]
-    pub kept: Option<Tick>,
+    pub ttl: Option<Tick>,
     /// Number of successive servers that crash at the same crash point.
     pub crashes: u8,
 }
@@ -95,7 +90,7 @@ pub struct Event {
     pub at: Tick,
     /// Index of the server, from 0. For a dead-lettered payment, the last server that received it.
     pub server: u8,
-    pub what: DeliveryEventKind,
+    pub kind: DeliveryEventKind,
 }
 
 /// The kind of an [`Event`].
@@ -114,8 +109,7 @@ pub enum DeliveryEventKind {
     /// The server crashed before this unit of [`Plan::units`].
     Crashed { before: usize },
     /// The payment was moved to the dead-letter queue.
-    #[doc(alias = "dead_letter")]
-    PutAside,
+    DeadLettered,
 }
 
 /// Result of processing one payment.
@@ -133,9 +127,9 @@ impl Plan {
     /// Returns the steps in order, grouped into atomic units.
     pub fn units(&self) -> Vec<Vec<Step>> {
         let mut units: Vec<Vec<Step>> = Vec::new();
-        let is_tied = |step: &Step| self.tied.is_some_and(|tied| tied.contains(step));
+        let is_tied = |step: &Step| self.transaction.is_some_and(|transaction| transaction.contains(step));
         for step in self.order {
-            if step == Step::Note && self.numbered == KeyScope::Nothing {
+            if step == Step::Note && self.idempotency_key == KeyScope::Nothing {
                 continue;
             }
             match units.iter_mut().find(|unit| is_tied(&step) && is_tied(&unit[0])) {
@@ -167,13 +161,13 @@ pub fn run(plan: &Plan, crash: Option<usize>) -> DeliveryRun {
 
     let mut n_deliveries = 0;
     loop {
-        let next_delivery = Tick(plan.hidden.0 * u64::from(n_deliveries));
+        let next_delivery = Tick(plan.visibility_timeout.0 * u64::from(n_deliveries));
         if let Some(task) = sim.take_task_before(next_delivery) {
             sim.finish(&task);
         } else if sim.is_dequeued {
             return sim.run;
         } else if n_deliveries == plan.tries_max {
-            sim.record(next_delivery, n_deliveries - 1, DeliveryEventKind::PutAside);
+            sim.record(next_delivery, n_deliveries - 1, DeliveryEventKind::DeadLettered);
             sim.is_dequeued = true;
         } else {
             sim.deliver(next_delivery, n_deliveries);
@@ -214,13 +208,13 @@ struct Simulation<'a> {
 
 impl Simulation<'_> {
     fn record(&mut self, at: Tick, server: u8, kind: DeliveryEventKind) {
-        self.run.events.push(Event { at, server, what: kind });
+        self.run.events.push(Event { at, server, kind });
     }
 
     /// Looks up the server's idempotency key. Returns whether the stored result is an error.
     fn look_up_key(&self, at: Tick, server: u8) -> Option<bool> {
-        let is_same = |record: &&KeyRecord| self.plan.numbered == KeyScope::Payment || record.server == server;
-        let is_unexpired = |record: &&KeyRecord| self.plan.kept.is_none_or(|ttl| at < record.at + ttl);
+        let is_same = |record: &&KeyRecord| self.plan.idempotency_key == KeyScope::Payment || record.server == server;
+        let is_unexpired = |record: &&KeyRecord| self.plan.ttl.is_none_or(|ttl| at < record.at + ttl);
         self.keys.iter().filter(is_same).find(is_unexpired).map(|record| record.is_error)
     }
 
@@ -246,7 +240,7 @@ impl Simulation<'_> {
 
     /// Acknowledges a duplicate without processing it.
     fn ack_duplicate(&mut self, at: Tick, server: u8) {
-        let unit = self.units.iter().position(|steps| steps.contains(&Step::Confirm)).unwrap_or_default();
+        let unit = self.units.iter().position(|steps| steps.contains(&Step::Ack)).unwrap_or_default();
         self.schedule(Task { at, server, unit, is_duplicate: true }, at);
     }
 
@@ -262,7 +256,7 @@ impl Simulation<'_> {
     fn finish(&mut self, &Task { at, server, unit, is_duplicate }: &Task) {
         if is_duplicate {
             self.is_dequeued = true;
-            return self.record(at, server, DeliveryEventKind::Did(Step::Confirm));
+            return self.record(at, server, DeliveryEventKind::Did(Step::Ack));
         }
 
         let steps = self.units[unit].clone();
@@ -275,7 +269,7 @@ impl Simulation<'_> {
 
         let is_key_recorded = steps.contains(&Step::Note) && self.look_up_key(at, server).is_some();
         let is_transaction = steps.len() > 1;
-        let confirms_too_late = steps.contains(&Step::Confirm) && self.is_dequeued;
+        let confirms_too_late = steps.contains(&Step::Ack) && self.is_dequeued;
         let is_rolled_back = is_key_recorded || (is_transaction && confirms_too_late);
         if is_rolled_back {
             self.record(at, server, DeliveryEventKind::Undone);
@@ -289,7 +283,7 @@ impl Simulation<'_> {
             match step {
                 Step::Pay => self.run.n_paid += 1,
                 Step::Note => self.keys.push(KeyRecord { at, server, is_error: false }),
-                Step::Confirm => self.is_dequeued = true,
+                Step::Ack => self.is_dequeued = true,
             }
             self.record(at, server, DeliveryEventKind::Did(step));
         }
@@ -306,7 +300,7 @@ impl Simulation<'_> {
     /// Abandons the attempt after a failed charge; the queue will redeliver.
     fn fail(&mut self, at: Tick, server: u8) {
         self.record(at, server, DeliveryEventKind::Failed);
-        if self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.numbered != KeyScope::Nothing {
+        if self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.idempotency_key != KeyScope::Nothing {
             self.keys.push(KeyRecord { at, server, is_error: true });
         }
     }
@@ -318,13 +312,13 @@ mod tests {
 
     const PLAN: Plan = Plan {
         order: ORDERS[0],
-        tied: None,
-        numbered: KeyScope::Payment,
+        transaction: None,
+        idempotency_key: KeyScope::Payment,
         first_try: FirstTry::Works,
-        hidden: Tick(30 * Tick::SECOND.0),
+        visibility_timeout: Tick(30 * Tick::SECOND.0),
         tries_max: 5,
         work: Tick(100 * Tick::MILLISECOND.0),
-        kept: Some(Tick::DAY),
+        ttl: Some(Tick::DAY),
         crashes: 1,
     };
     const PAY_AND_NOTE: Option<[Step; 2]> = Some([Step::Pay, Step::Note]);
@@ -339,7 +333,7 @@ mod tests {
     fn expected_charge_counts(order: [Step; 3]) -> Vec<u8> {
         let after = |crash_point: usize| {
             let done = &order[..crash_point];
-            let is_repeated = !done.contains(&Step::Note) && !done.contains(&Step::Confirm);
+            let is_repeated = !done.contains(&Step::Note) && !done.contains(&Step::Ack);
             u8::from(done.contains(&Step::Pay)) + u8::from(is_repeated)
         };
         std::iter::once(1).chain((0..3).map(after)).collect()
@@ -357,25 +351,31 @@ mod tests {
     fn atomic_charge_is_exactly_once_unless_the_third_step_comes_first() {
         let once = |first: Step, second: Step| {
             let is_once = |order: &[Step; 3]| {
-                charge_counts(Plan { order: *order, tied: Some([first, second]), ..PLAN }).iter().all(|n| *n == 1)
+                charge_counts(Plan { order: *order, transaction: Some([first, second]), ..PLAN })
+                    .iter()
+                    .all(|n| *n == 1)
             };
             ORDERS.iter().filter(|order| is_once(order)).count()
         };
         assert_eq!(once(Step::Pay, Step::Note), 4, "unless the ack comes first");
-        assert_eq!(once(Step::Pay, Step::Confirm), 4, "unless the key is recorded first");
-        assert_eq!(once(Step::Note, Step::Confirm), 0, "the charge is outside the transaction");
+        assert_eq!(once(Step::Pay, Step::Ack), 4, "unless the key is recorded first");
+        assert_eq!(once(Step::Note, Step::Ack), 0, "the charge is outside the transaction");
     }
 
     #[test]
     fn charge_counts_under_other_faults() {
-        let tied = Plan { tied: PAY_AND_NOTE, ..PLAN };
+        let tied = Plan { transaction: PAY_AND_NOTE, ..PLAN };
         let slow = Tick(40 * Tick::SECOND.0);
         let table: &[(&str, Plan, &[u8])] = &[
-            ("a new key per attempt", Plan { numbered: KeyScope::Try, ..tied }, &[1, 1, 2]),
-            ("no key", Plan { numbered: KeyScope::Nothing, ..PLAN }, &[1, 1, 2]),
+            ("a new key per attempt", Plan { idempotency_key: KeyScope::Try, ..tied }, &[1, 1, 2]),
+            ("no key", Plan { idempotency_key: KeyScope::Nothing, ..PLAN }, &[1, 1, 2]),
             ("work outlasts the visibility timeout", Plan { work: slow, ..PLAN }, &[2, 2, 3, 2]),
             ("and the key stops the second payment", Plan { work: slow, ..tied }, &[1, 1, 1]),
-            ("the key expires first", Plan { kept: Some(Tick::MINUTE), hidden: Tick::HOUR, ..tied }, &[1, 1, 2]),
+            (
+                "the key expires first",
+                Plan { ttl: Some(Tick::MINUTE), visibility_timeout: Tick::HOUR, ..tied },
+                &[1, 1, 2],
+            ),
             ("every server crashes", Plan { crashes: 5, ..PLAN }, &[1, 0, 5, 1]),
             ("an error is stored", Plan { first_try: FirstTry::FailsAndIsNoted, ..tied }, &[0, 0, 0]),
             ("an error is not stored", Plan { first_try: FirstTry::Fails, ..tied }, &[1, 1, 1]),
@@ -388,7 +388,7 @@ mod tests {
 
     #[test]
     fn unacknowledged_message_is_redelivered() {
-        let event_at = |at: u64, server, kind| Event { at: Tick(at * Tick::MILLISECOND.0), server, what: kind };
+        let event_at = |at: u64, server, kind| Event { at: Tick(at * Tick::MILLISECOND.0), server, kind };
         let expected = [
             event_at(0, 0, DeliveryEventKind::Taken),
             event_at(100, 0, DeliveryEventKind::Did(Step::Pay)),
@@ -396,19 +396,20 @@ mod tests {
             event_at(30_000, 1, DeliveryEventKind::Taken),
             event_at(30_100, 1, DeliveryEventKind::Did(Step::Pay)),
             event_at(30_100, 1, DeliveryEventKind::Did(Step::Note)),
-            event_at(30_100, 1, DeliveryEventKind::Did(Step::Confirm)),
+            event_at(30_100, 1, DeliveryEventKind::Did(Step::Ack)),
         ];
         assert_eq!(run(&PLAN, Some(1)).events, expected);
         let dead_lettered = run(&Plan { crashes: 5, ..PLAN }, Some(0)).events.pop();
-        assert_eq!(dead_lettered, Some(event_at(150_000, 4, DeliveryEventKind::PutAside)));
+        assert_eq!(dead_lettered, Some(event_at(150_000, 4, DeliveryEventKind::DeadLettered)));
     }
 
     #[test]
     fn exactly_once_plan_holds_for_any_timing() {
-        for (hidden, work) in [(1, 0), (1, 1), (1, 60), (30, 29), (30, 30), (30, 31), (300, 60)] {
+        for (visibility_timeout, work) in [(1, 0), (1, 1), (1, 60), (30, 29), (30, 30), (30, 31), (300, 60)] {
             for crashes in 0..5 {
-                let [hidden, work] = [hidden, work].map(|seconds| Tick(seconds * Tick::SECOND.0));
-                let plan = Plan { tied: PAY_AND_NOTE, hidden, work, crashes, ..PLAN };
+                let [visibility_timeout, work] =
+                    [visibility_timeout, work].map(|seconds| Tick(seconds * Tick::SECOND.0));
+                let plan = Plan { transaction: PAY_AND_NOTE, visibility_timeout, work, crashes, ..PLAN };
                 assert!(charge_counts(plan).iter().all(|n| *n == 1), "{plan:?}");
             }
         }

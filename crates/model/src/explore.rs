@@ -74,7 +74,9 @@ impl Scope {
             if let Some(replica) = step.unknown_replica(n_replicas) {
                 return Err(SetupError::Replica { step, replica, n_replicas });
             }
-            let Action::Ask(request) = step.deed else { return Err(step_error(StepError::Shape("read c1 r1 x"))) };
+            let Action::Request(request) = step.action else {
+                return Err(step_error(StepError::Shape("read c1 r1 x")));
+            };
             let client = usize::from(request.client);
             scripts.resize(scripts.len().max(client + 1), Vec::new());
             scripts[client].push(request);
@@ -265,7 +267,7 @@ impl<P: Explorable> State<P> {
         match transition {
             Transition::Invoked(op) => format!("{} (asks r{})", operation(op), operation(op).replica),
             Transition::Returned(op) => {
-                format!("{}: {}", operation(op), reply_text(&operation(op).action, &operation(op).outcome))
+                format!("{}: {}", operation(op), reply_text(&operation(op).command, &operation(op).outcome))
             }
             Transition::Delivered(envelope) => arrow(envelope),
             Transition::ReplyLost(envelope) => format!("{}, and the answer is lost", arrow(envelope)),
@@ -405,7 +407,7 @@ impl<P: Explorable> State<P> {
         let has_written = self
             .history()
             .iter()
-            .any(|earlier| earlier.client == client && earlier.key == key && earlier.action.is_write());
+            .any(|earlier| earlier.client == client && earlier.key == key && earlier.command.is_write());
 
         let now = self.now();
         let operation = Operation {
@@ -413,7 +415,7 @@ impl<P: Explorable> State<P> {
             client,
             replica,
             key,
-            action: action.clone(),
+            command: action.clone(),
             invoked: now,
             received: Some(now),
             returned: None,

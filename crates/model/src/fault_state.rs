@@ -36,9 +36,9 @@ impl FaultState {
     /// Returns the state after every occurrence of a step up to and including `at`. The steps may be in any order.
     pub fn at(steps: &[Step], at: Tick) -> FaultState {
         let mut latest: Vec<(Tick, &Action)> = Vec::new();
-        for step in steps.iter().filter(|step| !matches!(step.deed, Action::Ask(_))) {
+        for step in steps.iter().filter(|step| !matches!(step.action, Action::Request(_))) {
             if let Some(time) = step.times().take_while(|time| *time <= at).last() {
-                latest.insert(latest.partition_point(|(other, _)| *other <= time), (time, &step.deed));
+                latest.insert(latest.partition_point(|(other, _)| *other <= time), (time, &step.action));
             }
         }
         FaultState::after(latest.into_iter().map(|(_, action)| action))

@@ -76,9 +76,7 @@ pub struct Operation {
     /// The coordinator: the replica to which the client sent the request.
     pub replica: u8,
     pub key: ShortStr,
-    /// The command. (The field's name is part of the released API.)
-    #[doc(alias = "command")]
-    pub action: Command,
+    pub command: Command,
     pub invoked: Tick,
     /// Time at which the coordinator received the request, if it did.
     pub received: Option<Tick>,
@@ -192,7 +190,7 @@ impl fmt::Display for Value {
 /// Formats the request, such as `c0 write x=7` or `c1 read x`.
 impl fmt::Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "c{} {}", self.client, self.action.describe(self.key))
+        write!(f, "c{} {}", self.client, self.command.describe(self.key))
     }
 }
 

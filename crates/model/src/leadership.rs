@@ -47,10 +47,10 @@ pub fn leadership_intervals(recording: &dyn Recording) -> Vec<LeadershipInterval
 pub fn leadership_intervals_in(recording: &(impl Recording + ?Sized)) -> Vec<LeadershipInterval> {
     let mut intervals: Vec<LeadershipInterval> = Vec::new();
     for event in recording.events() {
-        let (replica, term) = match event.what {
+        let (replica, term) = match event.kind {
             EventKind::Leads { replica, term } => (replica, Some(term)),
             EventKind::Follows { replica } => (replica, None),
-            EventKind::Step(step) => match recording.steps()[usize::from(step)].deed {
+            EventKind::Step(step) => match recording.steps()[usize::from(step)].action {
                 Action::Crash(replica) => (replica, None),
                 _ => continue,
             },
@@ -84,7 +84,7 @@ pub fn without_able_leader(recording: &dyn Recording, n_needed: u8, until: Tick)
     let mut since = Tick::ZERO;
     let mut leaderless = Tick::ZERO;
     for event in recording.events() {
-        if !matches!(event.what, EventKind::Leads { .. } | EventKind::Follows { .. } | EventKind::Step(_)) {
+        if !matches!(event.kind, EventKind::Leads { .. } | EventKind::Follows { .. } | EventKind::Step(_)) {
             continue;
         }
         let now = event.at.min(until);
@@ -92,10 +92,10 @@ pub fn without_able_leader(recording: &dyn Recording, n_needed: u8, until: Tick)
             leaderless = leaderless + Tick(now.0 - since.0);
         }
         since = now;
-        match event.what {
+        match event.kind {
             EventKind::Leads { replica, .. } => cluster.is_leader[usize::from(replica)] = true,
             EventKind::Follows { replica } => cluster.is_leader[usize::from(replica)] = false,
-            EventKind::Step(step) => cluster.apply(&recording.steps()[usize::from(step)].deed),
+            EventKind::Step(step) => cluster.apply(&recording.steps()[usize::from(step)].action),
             _ => {}
         }
     }

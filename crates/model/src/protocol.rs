@@ -1,8 +1,8 @@
 //! The [`Protocol`] trait: a replication protocol as a deterministic state machine per replica, without I/O.
 //!
 //! A handler receives its replica's state and an [`Outbox`], through which it requests effects: send a message, respond
-//! to a client, set a timer or log a decision. The [`World`](crate::world::World) executes them. A handler's only clock
-//! is the replica's own, which may be skewed, and its only randomness is the replica's own RNG stream.
+//! to a client, set a timer or log a decision. The [`Simulator`](crate::world::Simulator) executes them. A handler's
+//! only clock is the replica's own, which may be skewed, and its only randomness is the replica's own RNG stream.
 
 use std::fmt::Display;
 
@@ -164,7 +164,7 @@ pub struct Answer {
     pub context: VersionVector,
 }
 
-/// An effect that a handler requests from the [`World`](crate::world::World).
+/// An effect that a handler requests from the [`Simulator`](crate::world::Simulator).
 pub enum Effect<P: Protocol> {
     Send(u8, P::Message),
     Answer(u8, Answer),

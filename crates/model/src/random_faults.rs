@@ -134,7 +134,7 @@ mod tests {
                         *bits = if is_partitioned { *bits | 1 << to } else { *bits & !(1 << to) };
                     });
                 };
-                match &step.deed {
+                match &step.action {
                     Action::Partition(links) => mark(links, true),
                     Action::Heal(Some(links)) => mark(links, false),
                     Action::Heal(None) => partitioned = [0; 3],

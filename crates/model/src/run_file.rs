@@ -25,7 +25,7 @@ use crate::protocol::{Protocol, StoredValue};
 use crate::scenario::{Action, Step};
 use crate::tick::Tick;
 use crate::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording, Trace, fingerprint, sentence};
-use crate::world::{Setup, World, run};
+use crate::world::{Setup, Simulator, run};
 
 /// Magic word at the start of the file; the format version follows it.
 const FORMAT: &str = "faultline-run";
@@ -54,8 +54,7 @@ pub struct RecordedRun {
     /// One sentence per guarantee checked.
     pub verdicts: Vec<String>,
     /// Violating operations, each with the time at which the violation became observable.
-    #[doc(alias = "violating_ops")]
-    pub wrong: Vec<(OpId, Tick)>,
+    pub violating_ops: Vec<(OpId, Tick)>,
 }
 
 /// A message's display properties.
@@ -103,7 +102,7 @@ impl RecordedRun {
         let verdicts = run.check(cluster);
         recorded.verdicts = verdicts.iter().map(|verdict| verdict.sentence(&run.trace.operations)).collect();
         let violations = verdicts.iter().flat_map(|verdict| &verdict.violations);
-        recorded.wrong =
+        recorded.violating_ops =
             violations.filter_map(|violation| Some((*violation.operations.first()?, violation.at))).collect();
         recorded
     }
@@ -114,11 +113,11 @@ impl RecordedRun {
         times.insert(0, Tick::ZERO);
         times.dedup();
 
-        let mut world = World::new(cluster, setup);
+        let mut simulator = Simulator::new(cluster, setup);
         let mut last: Vec<Option<Vec<StoredValue>>> = vec![None; usize::from(self.n_replicas)];
         for at in times {
-            world.advance(at);
-            for ((replica, _), (number, last)) in world.replicas().zip((0..).zip(&mut last)) {
+            simulator.advance(at);
+            for ((replica, _), (number, last)) in simulator.replicas().zip((0..).zip(&mut last)) {
                 let now = cluster.holdings(replica);
                 if last.as_ref() != Some(&now) {
                     self.stored.push((at, number, now.iter().map(stored_text).collect()));
@@ -137,8 +136,8 @@ impl RecordedRun {
         let operation = |operation: &Operation| Operation { after: Vec::new(), ..operation.clone() };
         RecordedRun {
             events: trace.events.clone(),
-            messages: (0..trace.journeys.len() as u32).map(MessageId).map(message).collect(),
-            message_records: trace.journeys.clone(),
+            messages: (0..trace.messages.len() as u32).map(MessageId).map(message).collect(),
+            message_records: trace.messages.clone(),
             notes: trace.notes.iter().map(|note| one_line(&note.to_string())).collect(),
             operations: trace.operations.iter().map(operation).collect(),
             steps: trace.steps.clone(),
@@ -146,7 +145,7 @@ impl RecordedRun {
             n_clients: trace.n_clients,
             // Trim the idle time at the end, in which only background tasks settle.
             end: trace.events.last().map_or(Tick::ZERO, |last| last.at + TAIL).min(trace.end),
-            is_truncated: trace.is_cut_short,
+            is_truncated: trace.is_truncated,
             ..RecordedRun::default()
         }
     }
@@ -180,7 +179,7 @@ impl RecordedRun {
             let _ = writeln!(text, "n {note}");
         }
         for event in &self.events {
-            let _ = writeln!(text, "e {} {}", event.at.0, event_text(event.what));
+            let _ = writeln!(text, "e {} {}", event.at.0, event_text(event.kind));
         }
         for (at, replica, values) in &self.stored {
             let _ = writeln!(text, "h {} {replica} {}", at.0, values.join("\t"));
@@ -188,7 +187,7 @@ impl RecordedRun {
         for verdict in &self.verdicts {
             let _ = writeln!(text, "v {verdict}");
         }
-        for (op, at) in &self.wrong {
+        for (op, at) in &self.violating_ops {
             let _ = writeln!(text, "w {} {}", op.0, at.0);
         }
         text
@@ -240,9 +239,9 @@ impl RecordedRun {
 
     fn add_event(&mut self, text: &str) -> Option<()> {
         let (at, what) = text.split_once(' ')?;
-        let event = Event { at: Tick(at.parse().ok()?), what: parse_event(what)? };
+        let event = Event { at: Tick(at.parse().ok()?), kind: parse_event(what)? };
         let is_in_order = self.events.last().is_none_or(|last| last.at <= event.at);
-        if !is_in_order || !self.is_valid_event(event.what) {
+        if !is_in_order || !self.is_valid_event(event.kind) {
             return None;
         }
 
@@ -257,7 +256,7 @@ impl RecordedRun {
         let sent = Tick(parse_field(fields.next())?);
         let due = Tick(parse_field(fields.next())?);
         let ended = parse_optional_time(fields.next())?;
-        let fate = parse_status(fields.next()?)?;
+        let status = parse_status(fields.next()?)?;
         let was_held = parse_field(fields.next())?;
         let is_routine = parse_field(fields.next())?;
         let label = fields.next()?.to_string();
@@ -265,7 +264,7 @@ impl RecordedRun {
             return None;
         }
 
-        self.message_records.push(MessageRecord { from, to, sent, due, ended, fate, was_held });
+        self.message_records.push(MessageRecord { from, to, sent, due, ended, status, was_held });
         self.messages.push(MessageLabel { label, is_routine });
         Some(())
     }
@@ -278,7 +277,7 @@ impl RecordedRun {
         let received = parse_optional_time(fields.next())?;
         let returned = parse_optional_time(fields.next())?;
         let outcome = parse_outcome(fields.next()?)?;
-        let Action::Ask(request) = fields.next()?.parse().ok()? else { return None };
+        let Action::Request(request) = fields.next()?.parse().ok()? else { return None };
         if client >= self.n_clients || replica >= self.n_replicas {
             return None;
         }
@@ -288,7 +287,7 @@ impl RecordedRun {
             client,
             replica,
             key: request.key,
-            action: request.action?,
+            command: request.action?,
             invoked,
             received,
             returned,
@@ -313,7 +312,7 @@ impl RecordedRun {
         if op.0 as usize >= self.operations.len() {
             return None;
         }
-        self.wrong.push((op, Tick(at.parse().ok()?)));
+        self.violating_ops.push((op, Tick(at.parse().ok()?)));
         Some(())
     }
 
@@ -367,11 +366,11 @@ fn stored_text(value: &StoredValue) -> String {
 }
 
 fn write_message(text: &mut String, record: &MessageRecord, message: &MessageLabel) {
-    let MessageRecord { from, to, sent: Tick(sent), due: Tick(due), ended, fate, was_held } = record;
+    let MessageRecord { from, to, sent: Tick(sent), due: Tick(due), ended, status, was_held } = record;
     let MessageLabel { label, is_routine } = message;
     let ended = optional_time_text(*ended);
-    let fate = *fate as u8;
-    let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {fate} {was_held} {is_routine} {label}");
+    let status = *status as u8;
+    let _ = writeln!(text, "m {from} {to} {sent} {due} {ended} {status} {was_held} {is_routine} {label}");
 }
 
 fn write_operation(text: &mut String, operation: &Operation) {
@@ -379,7 +378,7 @@ fn write_operation(text: &mut String, operation: &Operation) {
     let received = optional_time_text(operation.received);
     let returned = optional_time_text(operation.returned);
     let outcome = outcome_text(&operation.outcome);
-    let command = operation.action.describe(operation.key);
+    let command = operation.command.describe(operation.key);
     let _ = writeln!(text, "o {client} {replica} {invoked} {received} {returned} {outcome} {command}");
 }
 
@@ -424,9 +423,9 @@ fn parse_event(field: &str) -> Option<EventKind> {
 
 fn parse_status(field: &str) -> Option<DeliveryStatus> {
     const ALL: [DeliveryStatus; 6] = [
-        DeliveryStatus::Underway,
+        DeliveryStatus::InFlight,
         DeliveryStatus::Delivered,
-        DeliveryStatus::Cut,
+        DeliveryStatus::Partitioned,
         DeliveryStatus::Lost,
         DeliveryStatus::Dropped,
         DeliveryStatus::Down,
@@ -483,7 +482,7 @@ impl Recording for RecordedRun {
         &self.events
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
+    fn messages(&self) -> &[MessageRecord] {
         &self.message_records
     }
 

@@ -48,9 +48,7 @@ pub struct Step {
     pub at: Tick,
     /// Repetition, if any.
     pub repeat: Option<Repeat>,
-    /// The action. (The field's name is part of the released API.)
-    #[doc(alias = "action")]
-    pub deed: Action,
+    pub action: Action,
 }
 
 /// The repetition of a step.
@@ -71,9 +69,8 @@ pub enum Action {
     Crash(u8),
     /// Restarts the replica from its durable state.
     Restart(u8),
-    /// Election timeout: fires the replica's election timer.
-    #[doc(alias = "ElectionTimeout")]
-    Stand(u8),
+    /// Fires the replica's election timer.
+    ElectionTimeout(u8),
     /// Adds this latency to every message to the replica.
     Slow(u8, Tick),
     /// Sets the replica's clock skew in microseconds.
@@ -91,8 +88,7 @@ pub enum Action {
     /// Delivers a second copy of an in-flight message later.
     Duplicate(MessageId),
     /// Client request: invokes an operation.
-    #[doc(alias = "Request")]
-    Ask(ClientRequest),
+    Request(ClientRequest),
 }
 
 /// Directed links between endpoints.
@@ -133,8 +129,7 @@ pub enum StepError {
     /// Later than [`AT_MAX`], or repeated more often than [`REPEATS_MAX`] times.
     Limit(String),
     /// Unknown action, with its name.
-    #[doc(alias = "UnknownAction")]
-    Deed(String),
+    UnknownAction(String),
     /// Wrong arguments for the action. Holds an example of correct usage.
     Shape(&'static str),
     /// An invalid identifier.
@@ -155,7 +150,7 @@ pub struct BadStep {
 impl Step {
     /// Creates a step that does not repeat.
     pub fn once(at: Tick, action: Action) -> Step {
-        Step { at, repeat: None, deed: action }
+        Step { at, repeat: None, action }
     }
 
     /// Returns the time of the repetition after the one at `now`, if any.
@@ -173,14 +168,14 @@ impl Step {
             };
             groups.into_iter().flatten().filter_map(|endpoint| endpoint.replica()).collect()
         };
-        let named: Vec<u8> = match &self.deed {
-            Action::Crash(replica) | Action::Restart(replica) | Action::Stand(replica) => vec![*replica],
+        let named: Vec<u8> = match &self.action {
+            Action::Crash(replica) | Action::Restart(replica) | Action::ElectionTimeout(replica) => vec![*replica],
             Action::Slow(replica, _) | Action::Skew(replica, _) => vec![*replica],
             Action::Partition(links) | Action::Heal(Some(links)) => replicas_in(links),
             Action::Hold(HoldTarget::Links(links)) | Action::Release(Some(HoldTarget::Links(links))) => {
                 replicas_in(links)
             }
-            Action::Ask(request) => request.replica.into_iter().collect(),
+            Action::Request(request) => request.replica.into_iter().collect(),
             Action::Heal(None) | Action::Hold(_) | Action::Release(_) | Action::Drop(_) | Action::Duplicate(_) => {
                 Vec::new()
             }
@@ -231,7 +226,7 @@ impl FromStr for Step {
     fn from_str(text: &str) -> Result<Step, StepError> {
         let (time, action) = text.trim().split_once(char::is_whitespace).unwrap_or((text.trim(), ""));
         let (at, repeat) = parse_time(time)?;
-        Ok(Step { at, repeat, deed: action.trim().parse()? })
+        Ok(Step { at, repeat, action: action.trim().parse()? })
     }
 }
 
@@ -280,7 +275,7 @@ impl FromStr for Action {
         Ok(match name {
             "crash" => Action::Crash(parse_replica(rest, "crash r2")?),
             "restart" => Action::Restart(parse_replica(rest, "restart r2")?),
-            "stand" => Action::Stand(parse_replica(rest, "stand r2")?),
+            "stand" => Action::ElectionTimeout(parse_replica(rest, "stand r2")?),
             "slow" => parse_slow(rest)?,
             "skew" => parse_skew(rest)?,
             "partition" => Action::Partition(parse_links(rest, "partition r0 r1 | r2")?),
@@ -291,8 +286,8 @@ impl FromStr for Action {
             "release" => Action::Release(Some(parse_hold_target(rest, "release r0 > r2")?)),
             "drop" => Action::Drop(rest.parse().map_err(StepError::Id)?),
             "duplicate" => Action::Duplicate(rest.parse().map_err(StepError::Id)?),
-            "read" | "write" | "add" | "withdraw" | "increment" => Action::Ask(parse_request(name, rest)?),
-            _ => return Err(StepError::Deed(name.into())),
+            "read" | "write" | "add" | "withdraw" | "increment" => Action::Request(parse_request(name, rest)?),
+            _ => return Err(StepError::UnknownAction(name.into())),
         })
     }
 }
@@ -431,7 +426,7 @@ impl fmt::Display for Step {
         if let Some(repeat) = self.repeat {
             write!(f, "..{}/{}", ms(repeat.until), ms(repeat.every))?;
         }
-        write!(f, " {}", self.deed)
+        write!(f, " {}", self.action)
     }
 }
 
@@ -440,7 +435,7 @@ impl fmt::Display for Action {
         match self {
             Action::Crash(replica) => write!(f, "crash r{replica}"),
             Action::Restart(replica) => write!(f, "restart r{replica}"),
-            Action::Stand(replica) => write!(f, "stand r{replica}"),
+            Action::ElectionTimeout(replica) => write!(f, "stand r{replica}"),
             Action::Slow(replica, by) => write!(f, "slow r{replica} {}", ms(*by)),
             Action::Skew(replica, by) => {
                 write!(f, "skew r{replica} {}{}", if *by < 0 { "-" } else { "" }, ms(Tick(by.unsigned_abs())))
@@ -453,7 +448,7 @@ impl fmt::Display for Action {
             Action::Release(Some(target)) => write!(f, "release {target}"),
             Action::Drop(message) => write!(f, "drop {message}"),
             Action::Duplicate(message) => write!(f, "duplicate {message}"),
-            Action::Ask(request) => write!(f, "{request}"),
+            Action::Request(request) => write!(f, "{request}"),
         }
     }
 }
@@ -525,7 +520,7 @@ impl fmt::Display for StepError {
                     "`{text}` is too much: a step is at most at 60000 ms, and happens at most {REPEATS_MAX} times"
                 )
             }
-            StepError::Deed(text) => write!(
+            StepError::UnknownAction(text) => write!(
                 f,
                 "expected an action such as `crash r2`, not `{text}`; there are crash, restart, stand, slow, skew, \
                  partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment"

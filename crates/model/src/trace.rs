@@ -22,7 +22,7 @@ use crate::tick::Tick;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Tick,
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kind of an event and its subject.
@@ -63,8 +63,7 @@ pub struct MessageRecord {
     /// Time of delivery or loss; `None` while in flight.
     pub ended: Option<Tick>,
     /// Delivery status.
-    #[doc(alias = "status")]
-    pub fate: DeliveryStatus,
+    pub status: DeliveryStatus,
     /// Whether a `hold` step buffered it.
     pub was_held: bool,
 }
@@ -72,13 +71,10 @@ pub struct MessageRecord {
 /// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeliveryStatus {
-    /// In flight.
-    #[doc(alias = "InFlight")]
-    Underway,
+    InFlight,
     Delivered,
-    /// Partitioned: lost because the link was down.
-    #[doc(alias = "Partitioned")]
-    Cut,
+    /// Lost because the link was down.
+    Partitioned,
     /// Lost at random.
     Lost,
     /// Dropped by a `drop` step.
@@ -101,11 +97,9 @@ pub enum Payload<M> {
 pub struct Trace<P: Protocol> {
     pub events: Vec<Event>,
     /// Message records, indexed by [`MessageId`].
-    #[doc(alias = "messages")]
-    pub journeys: Vec<MessageRecord>,
+    pub messages: Vec<MessageRecord>,
     /// Message payloads, indexed by [`MessageId`].
-    #[doc(alias = "payloads")]
-    pub parcels: Vec<Payload<P::Message>>,
+    pub payloads: Vec<Payload<P::Message>>,
     pub notes: Vec<P::Note>,
     pub operations: Vec<Operation>,
     pub steps: Vec<Step>,
@@ -114,16 +108,15 @@ pub struct Trace<P: Protocol> {
     /// End time of the run.
     pub end: Tick,
     /// Whether the run was truncated by the time or event limit before it became quiescent.
-    #[doc(alias = "is_truncated")]
-    pub is_cut_short: bool,
+    pub is_truncated: bool,
 }
 
 impl<P: Protocol> Trace<P> {
     /// Returns every message's record and content. A duplicate has the content of its original.
-    pub fn messages(&self) -> impl Iterator<Item = (&MessageRecord, &Payload<P::Message>)> {
-        self.journeys.iter().zip(&self.parcels).map(|(record, mut payload)| {
+    pub fn messages_with_payloads(&self) -> impl Iterator<Item = (&MessageRecord, &Payload<P::Message>)> {
+        self.messages.iter().zip(&self.payloads).map(|(record, mut payload)| {
             while let Payload::Copy(original) = payload {
-                payload = &self.parcels[original.0 as usize];
+                payload = &self.payloads[original.0 as usize];
             }
             (record, payload)
         })
@@ -134,8 +127,7 @@ impl<P: Protocol> Trace<P> {
 pub trait Recording {
     fn events(&self) -> &[Event];
     /// Returns the message records, indexed by [`MessageId`].
-    #[doc(alias = "messages")]
-    fn journeys(&self) -> &[MessageRecord];
+    fn messages(&self) -> &[MessageRecord];
     fn operations(&self) -> &[Operation];
     fn steps(&self) -> &[Step];
     fn n_replicas(&self) -> u8;
@@ -163,32 +155,31 @@ pub trait Recording {
 
     /// Returns whether the event gets its own log line. A delivery is reported on the line of its send, a client's
     /// request on that of the invocation, and a response on that of the return.
-    #[doc(alias = "is_logged")]
-    fn is_told(&self, event: &Event) -> bool {
-        match event.what {
-            EventKind::Step(step) => !matches!(self.steps()[usize::from(step)].deed, Action::Ask(_)),
+    fn is_logged(&self, event: &Event) -> bool {
+        match event.kind {
+            EventKind::Step(step) => !matches!(self.steps()[usize::from(step)].action, Action::Request(_)),
             EventKind::Sent(message) => {
-                let record = self.journey(message);
+                let record = self.message_record(message);
                 let has_client =
                     [record.from, record.to].iter().any(|endpoint| matches!(endpoint, Endpoint::Client(_)));
-                !has_client || record.was_held || record.fate != DeliveryStatus::Delivered
+                !has_client || record.was_held || record.status != DeliveryStatus::Delivered
             }
-            EventKind::Delivered(message) => self.journey(message).was_held,
+            EventKind::Delivered(message) => self.message_record(message).was_held,
             EventKind::Lost(_) => false,
             _ => true,
         }
     }
 
     /// Returns the record of `message`.
-    fn journey(&self, message: MessageId) -> &MessageRecord {
-        &self.journeys()[message.0 as usize]
+    fn message_record(&self, message: MessageId) -> &MessageRecord {
+        &self.messages()[message.0 as usize]
     }
 
     /// Formats the whole run as an event log, one line per event with its time.
     #[doc(alias = "log")]
     fn story(&self) -> String {
         let mut log = String::new();
-        for event in self.events().iter().filter(|event| self.is_told(event)) {
+        for event in self.events().iter().filter(|event| self.is_logged(event)) {
             let _ = writeln!(log, "{:<7} {}", ms(event.at), self.sentence(event));
         }
         log
@@ -200,8 +191,8 @@ impl<P: Protocol> Recording for Trace<P> {
         &self.events
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
-        &self.journeys
+    fn messages(&self) -> &[MessageRecord] {
+        &self.messages
     }
 
     fn operations(&self) -> &[Operation] {
@@ -225,13 +216,13 @@ impl<P: Protocol> Recording for Trace<P> {
     }
 
     fn is_cut_short(&self) -> bool {
-        self.is_cut_short
+        self.is_truncated
     }
 
     fn label(&self, message: MessageId) -> String {
-        match &self.parcels[message.0 as usize] {
+        match &self.payloads[message.0 as usize] {
             Payload::Request(request) => request.action.describe(request.key),
-            Payload::Answer(answer) => reply_text(&self.operations[answer.op.0 as usize].action, &answer.outcome),
+            Payload::Answer(answer) => reply_text(&self.operations[answer.op.0 as usize].command, &answer.outcome),
             Payload::Peer(message) => message.to_string(),
             Payload::Copy(original) => format!("{} (copy)", self.label(*original)),
         }
@@ -246,7 +237,7 @@ impl<P: Protocol> Recording for Trace<P> {
     }
 
     fn is_routine(&self, message: MessageId) -> bool {
-        match &self.parcels[message.0 as usize] {
+        match &self.payloads[message.0 as usize] {
             Payload::Peer(message) => P::is_routine(message),
             Payload::Copy(original) => self.is_routine(*original),
             Payload::Request(_) | Payload::Answer(_) => false,
@@ -260,20 +251,20 @@ impl<P: Protocol> Recording for Trace<P> {
 /// [`Trace`].
 pub fn sentence(trace: &dyn Recording, event: &Event, note_text: &dyn Fn(u32) -> String) -> String {
     let arrow = |message: MessageId| {
-        let record = trace.journey(message);
+        let record = trace.message_record(message);
         format!("{} → {} {}", record.from, record.to, trace.label(message))
     };
-    match event.what {
-        EventKind::Step(step) => trace.steps()[usize::from(step)].deed.to_string(),
+    match event.kind {
+        EventKind::Step(step) => trace.steps()[usize::from(step)].action.to_string(),
         EventKind::Invoked(op) => {
             let operation = &trace.operations()[op.0 as usize];
             format!("{operation} (asks r{})", operation.replica)
         }
         EventKind::Returned(op) => {
             let operation = &trace.operations()[op.0 as usize];
-            format!("{operation}: {}", reply_text(&operation.action, &operation.outcome))
+            format!("{operation}: {}", reply_text(&operation.command, &operation.outcome))
         }
-        EventKind::Sent(message) => format!("{} ({})", arrow(message), status_text(trace.journey(message))),
+        EventKind::Sent(message) => format!("{} ({})", arrow(message), status_text(trace.message_record(message))),
         EventKind::Delivered(message) => format!("{} arrives", arrow(message)),
         EventKind::Lost(message) => format!("{} is lost", arrow(message)),
         EventKind::Held(message) => format!("{} is held", arrow(message)),
@@ -288,27 +279,27 @@ pub fn sentence(trace: &dyn Recording, event: &Event, note_text: &dyn Fn(u32) ->
 pub fn fingerprint(trace: &dyn Recording) -> String {
     let mut hash = Fnv1a::default();
     for event in trace.events() {
-        let (kind, number) = event.what.bits();
+        let (kind, number) = event.kind.bits();
         hash.word(event.at.0);
         hash.word(u64::from(kind) << 32 | u64::from(number));
     }
-    for record in trace.journeys() {
+    for record in trace.messages() {
         hash.word(record.due.0);
-        hash.word((record.from.index() << 16 | record.to.index() << 8 | record.fate as usize) as u64);
+        hash.word((record.from.index() << 16 | record.to.index() << 8 | record.status as usize) as u64);
     }
     for operation in trace.operations() {
-        hash.bytes(reply_text(&operation.action, &operation.outcome).as_bytes());
+        hash.bytes(reply_text(&operation.command, &operation.outcome).as_bytes());
     }
     base32_id(hash.finalize())
 }
 
 /// Describes a message's delivery status for the log line of its send.
 fn status_text(record: &MessageRecord) -> String {
-    match record.fate {
+    match record.status {
         DeliveryStatus::Delivered if record.was_held => format!("due {}, held", ms(record.due)),
         DeliveryStatus::Delivered => format!("arrives {}", ms(record.due)),
-        DeliveryStatus::Underway => format!("due {}", ms(record.due)),
-        DeliveryStatus::Cut => "lost: the link is cut".into(),
+        DeliveryStatus::InFlight => format!("due {}", ms(record.due)),
+        DeliveryStatus::Partitioned => "lost: the link is cut".into(),
         DeliveryStatus::Lost => "lost".into(),
         DeliveryStatus::Dropped => "dropped".into(),
         DeliveryStatus::Down => format!("lost: {} is down", record.to),

@@ -52,9 +52,8 @@ pub struct Setup {
     /// Up to [`CLIENTS_MAX`](crate::ids::CLIENTS_MAX).
     pub n_clients: u8,
     pub network: NetworkSetup,
-    /// Client timeout: how long a client waits for a response.
-    #[doc(alias = "client_timeout")]
-    pub patience: Tick,
+    /// How long a client waits for a response.
+    pub client_timeout: Tick,
     /// How a client chooses a replica when a step names none.
     pub routing: Routing,
     /// How long background activity continues after everything else has stopped.
@@ -86,7 +85,7 @@ impl Default for Setup {
             n_replicas: 3,
             n_clients: 1,
             network: NetworkSetup::default(),
-            patience: Tick::SECOND,
+            client_timeout: Tick::SECOND,
             routing: Routing::Own,
             settle: Tick::ZERO,
             n_events_max: 20_000,
@@ -137,8 +136,7 @@ struct KeyContext {
 }
 
 /// A running simulation of a cluster.
-#[doc(alias = "Simulator")]
-pub struct World<'a, P: Protocol> {
+pub struct Simulator<'a, P: Protocol> {
     protocol: &'a P,
     setup: &'a Setup,
     now: Tick,
@@ -176,21 +174,21 @@ pub struct World<'a, P: Protocol> {
 
 /// Runs a scenario to completion.
 pub fn run<P: Protocol>(protocol: &P, setup: &Setup) -> Run<P> {
-    World::new(protocol, setup).run_to_end()
+    Simulator::new(protocol, setup).run_to_end()
 }
 
 /// Like [`run`], but calls `watch` after each event at a replica.
 pub fn run_watched<P: Protocol>(protocol: &P, setup: &Setup, watch: &mut dyn FnMut(&ReplicaSnapshot<P>)) -> Run<P> {
-    let mut world = World::new(protocol, setup);
-    world.advance_watched(TIME_MAX, watch);
-    world.run_to_end()
+    let mut simulator = Simulator::new(protocol, setup);
+    simulator.advance_watched(TIME_MAX, watch);
+    simulator.run_to_end()
 }
 
 /// Runs a scenario up to `until`. The result is an exact prefix of [`run`]'s.
 pub fn run_until<P: Protocol>(protocol: &P, setup: &Setup, until: Tick) -> Run<P> {
-    let mut world = World::new(protocol, setup);
-    world.advance(until);
-    world.finish()
+    let mut simulator = Simulator::new(protocol, setup);
+    simulator.advance(until);
+    simulator.finish()
 }
 
 /// The result of a simulation.
@@ -212,11 +210,11 @@ impl<P: Protocol> Run<P> {
     }
 }
 
-impl<'a, P: Protocol> World<'a, P> {
+impl<'a, P: Protocol> Simulator<'a, P> {
     /// Creates the simulation and starts the replicas. No step has run yet.
-    pub fn new(protocol: &'a P, setup: &'a Setup) -> World<'a, P> {
+    pub fn new(protocol: &'a P, setup: &'a Setup) -> Simulator<'a, P> {
         let state = |id: u8| (protocol.replica(id), node_rng(setup.seed, "replica", id, None));
-        let mut world = World {
+        let mut simulator = Simulator {
             protocol,
             setup,
             now: Tick::ZERO,
@@ -241,12 +239,12 @@ impl<'a, P: Protocol> World<'a, P> {
         };
 
         for (number, step) in (0..).zip(&setup.steps) {
-            world.queue.push(step.at, Scheduled::Step(number));
+            simulator.queue.push(step.at, Scheduled::Step(number));
         }
         for replica in 0..setup.n_replicas {
-            world.handle(replica, |protocol, state, out| protocol.on_start(state, out));
+            simulator.handle(replica, |protocol, state, out| protocol.on_start(state, out));
         }
-        world
+        simulator
     }
 
     /// Processes all events up to and including `until`, or to the end of the run if that is earlier.
@@ -279,7 +277,7 @@ impl<'a, P: Protocol> World<'a, P> {
             return true;
         }
         if at > TIME_MAX || self.trace.events.len() >= self.setup.n_events_max.min(EVENTS_MAX) {
-            self.trace.is_cut_short = true;
+            self.trace.is_truncated = true;
             self.until = self.now;
             return false;
         }
@@ -300,7 +298,7 @@ impl<'a, P: Protocol> World<'a, P> {
     pub(crate) fn advance_until_quiescent(&mut self) {
         while self.queue.n_alive > self.n_pending {
             match self.queue.peek() {
-                Some((at, _)) if !self.trace.is_cut_short => self.advance(at),
+                Some((at, _)) if !self.trace.is_truncated => self.advance(at),
                 _ => break,
             }
         }
@@ -336,7 +334,7 @@ impl<'a, P: Protocol> World<'a, P> {
     pub(crate) fn run_to_end(mut self) -> Run<P> {
         self.advance(TIME_MAX);
         // Anything still pending at the time limit never completes.
-        self.trace.is_cut_short |= self.queue.n_alive > 0;
+        self.trace.is_truncated |= self.queue.n_alive > 0;
         self.finish()
     }
 
@@ -390,7 +388,7 @@ impl<'a, P: Protocol> World<'a, P> {
         let clock = Tick(self.now.0.saturating_add_signed(self.nodes[usize::from(replica)].skew_us));
         let protocol = self.protocol;
         let n_replicas = self.setup.n_replicas;
-        // Move the states out while the handler borrows one, because its effects mutate the rest of the world.
+        // Move the states out while the handler borrows one, because its effects mutate the rest of the simulator.
         let mut states = std::mem::take(&mut self.states);
         let (state, rng) = nth(&mut states, replica.into());
         call(protocol, state, &mut Outbox { me: replica, n_replicas, clock, now: self.now, rng, effects: self });
@@ -401,19 +399,19 @@ impl<'a, P: Protocol> World<'a, P> {
 fn empty_trace<P: Protocol>(setup: &Setup) -> Trace<P> {
     Trace {
         events: Vec::with_capacity(2 * INITIAL_CAPACITY),
-        journeys: Vec::with_capacity(INITIAL_CAPACITY),
-        parcels: Vec::with_capacity(INITIAL_CAPACITY),
+        messages: Vec::with_capacity(INITIAL_CAPACITY),
+        payloads: Vec::with_capacity(INITIAL_CAPACITY),
         notes: Vec::new(),
         operations: Vec::new(),
         steps: setup.steps.clone(),
         n_replicas: setup.n_replicas,
         n_clients: setup.n_clients,
         end: Tick::ZERO,
-        is_cut_short: false,
+        is_truncated: false,
     }
 }
 
-impl<P: Protocol> EffectSink<P> for World<'_, P> {
+impl<P: Protocol> EffectSink<P> for Simulator<'_, P> {
     fn apply_effect(&mut self, replica: u8, effect: Effect<P>) {
         let me = Endpoint::Replica(replica);
         match effect {
@@ -448,7 +446,7 @@ impl<P: Protocol> EffectSink<P> for World<'_, P> {
     }
 }
 
-impl<P: Protocol> World<'_, P> {
+impl<P: Protocol> Simulator<'_, P> {
     /// Returns whether no partition separates two replicas, in either direction.
     fn has_link(&self, replica: u8, peer: u8) -> bool {
         let here = Endpoint::Replica(replica);
@@ -464,7 +462,7 @@ impl<P: Protocol> World<'_, P> {
 }
 
 // Timers and messages.
-impl<P: Protocol> World<'_, P> {
+impl<P: Protocol> Simulator<'_, P> {
     fn set_timer(&mut self, replica: u8, delay: Tick, timer: P::Timer, is_background: bool) {
         let incarnation = self.nodes[usize::from(replica)].incarnation;
         let index = self.free_timers.pop().unwrap_or_else(|| {
@@ -490,7 +488,7 @@ impl<P: Protocol> World<'_, P> {
 
         let message = self.record_send(from, to, transmission.delay, payload);
         if self.network.is_partitioned(from, to) {
-            return self.finish_message(message, DeliveryStatus::Cut);
+            return self.finish_message(message, DeliveryStatus::Partitioned);
         }
         if transmission.is_lost {
             return self.finish_message(message, DeliveryStatus::Lost);
@@ -505,14 +503,14 @@ impl<P: Protocol> World<'_, P> {
 
     #[inline(always)]
     fn record_send(&mut self, from: Endpoint, to: Endpoint, delay: Tick, payload: Payload<P::Message>) -> MessageId {
-        self.trace.parcels.push(payload);
-        push_message(&mut self.trace.journeys, &mut self.trace.events, (from, to), self.now, delay)
+        self.trace.payloads.push(payload);
+        push_message(&mut self.trace.messages, &mut self.trace.events, (from, to), self.now, delay)
     }
 
     fn finish_message(&mut self, message: MessageId, status: DeliveryStatus) {
-        let record = nth(&mut self.trace.journeys, message.0);
+        let record = nth(&mut self.trace.messages, message.0);
         record.ended = Some(self.now);
-        record.fate = status;
+        record.status = status;
         self.record_event(if status == DeliveryStatus::Delivered {
             EventKind::Delivered(message)
         } else {
@@ -522,17 +520,17 @@ impl<P: Protocol> World<'_, P> {
 
     /// Delivers a message that has arrived, unless it was dropped, is held, or meets a partition or a crash.
     fn on_arrival(&mut self, message: MessageId) {
-        let MessageRecord { from, to, fate: status, .. } = *nth(&mut self.trace.journeys, message.0);
-        if status != DeliveryStatus::Underway {
+        let MessageRecord { from, to, status, .. } = *nth(&mut self.trace.messages, message.0);
+        if status != DeliveryStatus::InFlight {
             return;
         }
         if self.network.is_partitioned(from, to) {
-            return self.finish_message(message, DeliveryStatus::Cut);
+            return self.finish_message(message, DeliveryStatus::Partitioned);
         }
 
         let is_held_by_id = !self.held_ids.is_empty() && self.held_ids.contains(&message);
         if is_held_by_id || self.network.is_held(from, to) {
-            self.trace.journeys[message.0 as usize].was_held = true;
+            self.trace.messages[message.0 as usize].was_held = true;
             self.buffered.push(message);
             return self.record_event(EventKind::Held(message));
         }
@@ -559,7 +557,7 @@ impl<P: Protocol> World<'_, P> {
         }
         let original = self.original(message);
         // Move the payload out while the handler reads it, because its effects append new payloads.
-        let payload = std::mem::replace(nth(&mut self.trace.parcels, original.0), Payload::Copy(original));
+        let payload = std::mem::replace(nth(&mut self.trace.payloads, original.0), Payload::Copy(original));
         if let Payload::Request(request) = &payload {
             let received = &mut self.trace.operations[request.op.0 as usize].received;
             *received = received.or(Some(self.now));
@@ -569,13 +567,13 @@ impl<P: Protocol> World<'_, P> {
             (Payload::Peer(content), Endpoint::Replica(sender)) => protocol.on_message(state, sender, content, out),
             _ => {}
         });
-        *nth(&mut self.trace.parcels, original.0) = payload;
+        *nth(&mut self.trace.payloads, original.0) = payload;
     }
 
     /// Returns the message of which this one is a duplicate, or the message itself.
     #[inline(always)]
     fn original(&self, mut message: MessageId) -> MessageId {
-        while let Some(Payload::Copy(original)) = self.trace.parcels.get(message.0 as usize) {
+        while let Some(Payload::Copy(original)) = self.trace.payloads.get(message.0 as usize) {
             message = *original;
         }
         message
@@ -592,7 +590,7 @@ fn nth<T>(list: &mut [T], index: u32) -> &mut T {
 // item in place. In WebAssembly, a copy of more than 32 bytes is a call out to the runtime.
 
 fn push_event(events: &mut Vec<Event>, at: Tick, kind: EventKind) {
-    events.push(Event { at, what: kind });
+    events.push(Event { at, kind });
 }
 
 fn push_message(
@@ -609,7 +607,7 @@ fn push_message(
         sent,
         due: sent + delay,
         ended: None,
-        fate: DeliveryStatus::Underway,
+        status: DeliveryStatus::InFlight,
         was_held: false,
     });
     push_event(events, sent, EventKind::Sent(message));
@@ -617,7 +615,7 @@ fn push_message(
 }
 
 // Clients.
-impl<P: Protocol> World<'_, P> {
+impl<P: Protocol> Simulator<'_, P> {
     /// Sends a client's request, or queues it if the client is still waiting for an answer.
     fn invoke(&mut self, client_request: ClientRequest) {
         let ClientRequest { client, key, .. } = client_request;
@@ -632,12 +630,12 @@ impl<P: Protocol> World<'_, P> {
         let op = OpId(self.trace.operations.len() as u32);
         session.pending = Some(op);
         // A write without a value gets a unique one.
-        let action = client_request.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
+        let command = client_request.action.unwrap_or(Command::Write(Value::Number(op.0.into())));
         let key_context = session.key_context(key);
         let KeyContext { context, has_written, .. } = *key_context;
-        let request = Request { op, client, key, action: action.clone(), context, has_written };
-        let dependencies = if action.is_write() { key_context.writes.clone() } else { Vec::new() };
-        key_context.has_written |= action.is_write();
+        let request = Request { op, client, key, action: command.clone(), context, has_written };
+        let dependencies = if command.is_write() { key_context.writes.clone() } else { Vec::new() };
+        key_context.has_written |= command.is_write();
 
         let replica = client_request.replica.unwrap_or_else(|| self.route(client));
         self.trace.operations.push(Operation {
@@ -645,7 +643,7 @@ impl<P: Protocol> World<'_, P> {
             client,
             replica,
             key,
-            action,
+            command,
             invoked: self.now,
             received: None,
             returned: None,
@@ -657,12 +655,12 @@ impl<P: Protocol> World<'_, P> {
         self.record_event(EventKind::Invoked(op));
 
         self.send(Endpoint::Client(client), Endpoint::Replica(replica), Leg::Read, Payload::Request(request.into()));
-        self.queue.push(self.now + self.setup.patience, Scheduled::ClientTimeout(op));
+        self.queue.push(self.now + self.setup.client_timeout, Scheduled::ClientTimeout(op));
     }
 
     fn on_answer(&mut self, message: MessageId) {
         let original = self.original(message);
-        let Payload::Answer(answer) = &self.trace.parcels[original.0 as usize] else { return };
+        let Payload::Answer(answer) = &self.trace.payloads[original.0 as usize] else { return };
         let Answer { op, outcome, context } = Answer::clone(answer);
         match self.trace.operations[op.0 as usize].returned {
             Some(_) => self.record_event(EventKind::TooLate(message)),
@@ -701,7 +699,7 @@ impl<P: Protocol> World<'_, P> {
 }
 
 // Closed-loop clients.
-impl<'a, P: Protocol> World<'a, P> {
+impl<'a, P: Protocol> Simulator<'a, P> {
     pub(crate) fn start_closed_loop(&mut self, clients: ClosedLoop<'a, P>) {
         self.closed_loop = Some(clients);
         self.queue.push(self.now, Scheduled::Round);
@@ -749,7 +747,7 @@ impl<'a, P: Protocol> World<'a, P> {
 }
 
 // Client routing.
-impl<P: Protocol> World<'_, P> {
+impl<P: Protocol> Simulator<'_, P> {
     /// Chooses the replica for a client's next request. A crashed replica is detected immediately, as by a refused
     /// connection.
     fn route(&mut self, client: u8) -> u8 {
@@ -804,7 +802,7 @@ impl KeyContext {
             self.context.join(&context);
         }
 
-        let own_write = (operation.action.is_write() && operation.outcome.is_done()).then_some(operation.id);
+        let own_write = (operation.command.is_write() && operation.outcome.is_done()).then_some(operation.id);
         for write in operation.outcome.seen().iter().map(|seen| seen.write).chain(own_write) {
             // The list is long, so skip the search for a write that is newer than everything in it, as most are.
             if self.newest < Some(write) || !self.writes.iter().rev().any(|known| *known == write) {
@@ -831,7 +829,7 @@ impl Session {
 }
 
 // Steps.
-impl<P: Protocol> World<'_, P> {
+impl<P: Protocol> Simulator<'_, P> {
     /// Performs the scenario's step with this index, and schedules its next occurrence if it repeats.
     fn on_step(&mut self, number: u16) {
         let step = &self.setup.steps[usize::from(number)];
@@ -840,10 +838,10 @@ impl<P: Protocol> World<'_, P> {
         }
         self.record_event(EventKind::Step(number));
 
-        match step.deed {
+        match step.action {
             Action::Crash(replica) => self.crash(replica),
             Action::Restart(replica) => self.restart(replica),
-            Action::Stand(replica) => {
+            Action::ElectionTimeout(replica) => {
                 if self.nodes.get(usize::from(replica)).is_some_and(|node| node.is_up) {
                     self.handle(replica, |protocol, state, out| protocol.on_stand(state, out));
                 }
@@ -865,7 +863,7 @@ impl<P: Protocol> World<'_, P> {
                 }
             }
             Action::Duplicate(message) => self.duplicate(message),
-            Action::Ask(ref client_request) => {
+            Action::Request(ref client_request) => {
                 let is_known_replica = client_request.replica.is_none_or(|replica| replica < self.setup.n_replicas);
                 if is_known_replica && client_request.client < self.setup.n_clients {
                     self.invoke(client_request.clone());
@@ -897,7 +895,7 @@ impl<P: Protocol> World<'_, P> {
             Some(HoldTarget::Message(message)) => self.held_ids.retain(|held| held != message),
             Some(HoldTarget::Links(links)) => {
                 // Releasing a link also releases its individually held messages.
-                let records = &self.trace.journeys;
+                let records = &self.trace.messages;
                 for_each_link(links, &mut |from, to| {
                     self.held_ids.retain(|held| {
                         records.get(held.0 as usize).is_none_or(|record| (record.from, record.to) != (from, to))
@@ -913,7 +911,7 @@ impl<P: Protocol> World<'_, P> {
     }
 
     fn is_in_flight(&self, message: MessageId) -> bool {
-        self.trace.journeys.get(message.0 as usize).is_some_and(|record| record.fate == DeliveryStatus::Underway)
+        self.trace.messages.get(message.0 as usize).is_some_and(|record| record.status == DeliveryStatus::InFlight)
     }
 
     /// Sends a copy of an in-flight message, with the same latency counted from now.
@@ -921,7 +919,7 @@ impl<P: Protocol> World<'_, P> {
         if !self.is_in_flight(message) {
             return;
         }
-        let MessageRecord { from, to, sent, due, .. } = self.trace.journeys[message.0 as usize];
+        let MessageRecord { from, to, sent, due, .. } = self.trace.messages[message.0 as usize];
         let delay = Tick(due.0 - sent.0);
         let copy = self.record_send(from, to, delay, Payload::Copy(message));
         self.schedule_arrival(copy, delay);

@@ -144,17 +144,17 @@ fn a_common_cause_breaks_redundancy() {
     // With β = 10%, each component fails independently with probability .009, and both fail together with .001.
     let both = evaluate(&diagram("1 of 2 a 99%"), beta("10")).expect("small");
     assert_close(both.system.down, 0.001 + 0.999 * 0.009 * 0.009, 1e-14);
-    assert_eq!((both.groups.len(), both.n_groups_struck()), (1, 1));
+    assert_eq!((both.groups.len(), both.n_common_cause_groups()), (1, 1));
     assert_close(both.components[0].gain, both.system.down, 1e-14);
     let unequal = evaluate(&diagram("a 99% | b 96%"), beta("10")).expect("small");
     assert_close(unequal.system.down, 0.002 + 0.998 * 0.009 * 0.036, 1e-13);
     // If `a` were perfect, there would be no common-cause failure.
     assert_close(unequal.components[0].gain, unequal.system.down, 1e-14);
     let alone = evaluate(&diagram("a 99% > b 96%"), beta("10")).expect("small");
-    assert_eq!((alone.groups.len(), alone.n_groups_struck()), (0, 0));
+    assert_eq!((alone.groups.len(), alone.n_common_cause_groups()), (0, 0));
     assert_eq!(alone.system, system("a 99% > b 96%"));
     let none = evaluate(&diagram("1 of 2 a 99%"), CommonCause::NONE).expect("small");
-    assert_eq!((none.groups.len(), none.n_groups_struck()), (1, 0));
+    assert_eq!((none.groups.len(), none.n_common_cause_groups()), (1, 0));
 }
 
 #[test]

@@ -172,11 +172,11 @@ impl<'a> Generator<'a> {
 
     fn invoke(&mut self, client: usize, now: Tick) {
         let id = OpId(self.history.len() as u32);
-        let action = self.action(id);
+        let command = self.action(id);
         let mine = |other: &&Operation| usize::from(other.client) == client;
         let mut after = Vec::new();
-        for other in self.history.iter().filter(mine).filter(|_| action.is_write() && self.options.has_dependencies) {
-            let own_write = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
+        for other in self.history.iter().filter(mine).filter(|_| command.is_write() && self.options.has_dependencies) {
+            let own_write = (other.command.is_write() && other.outcome.is_done()).then_some(other.id);
             after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own_write));
         }
         let index = self.history.len();
@@ -185,7 +185,7 @@ impl<'a> Generator<'a> {
             client: client as u8,
             replica: 0,
             key: word("x"),
-            action,
+            command,
             invoked: now,
             received: None,
             returned: None,
@@ -211,7 +211,7 @@ impl<'a> Generator<'a> {
     /// Applies an operation to the register and returns its outcome.
     fn apply(&mut self, index: usize) -> Outcome {
         let operation = &self.history[index];
-        let (id, action) = (operation.id, operation.action.clone());
+        let (id, action) = (operation.id, operation.command.clone());
         let is_silent = matches!(action, Command::Write(_)) && !self.options.returns_previous;
         let seen = if is_silent { Vec::new() } else { self.seen() };
         let reply = self.register.invoke(&action);
@@ -237,7 +237,7 @@ impl<'a> Generator<'a> {
             None => self.apply(index),
             Some(outcome) => outcome,
         };
-        let is_read = !matches!(self.history[index].action, Command::Write(_));
+        let is_read = !matches!(self.history[index].command, Command::Write(_));
         let is_wrong = is_read && roll % 16 < self.options.n_wrong;
         let outcome = match outcome {
             Outcome::Done(seen) if is_wrong => Outcome::Done(self.corrupt(seen)),
@@ -249,7 +249,7 @@ impl<'a> Generator<'a> {
     /// Returns a random value that was written, or nothing.
     fn corrupt(&mut self, seen: Vec<ReadValue>) -> Vec<ReadValue> {
         let choice = usize::from(self.draw());
-        let numbers = |write: &Operation| match &write.action {
+        let numbers = |write: &Operation| match &write.command {
             Command::Write(value) => Some(ReadValue { value: value.clone(), write: write.id }),
             _ => None,
         };
@@ -273,7 +273,7 @@ fn value(seen: &[ReadValue]) -> Option<Value> {
 /// Returns the operation's response, if it had a definite one.
 fn reply_of(operation: &Operation) -> Option<Reply> {
     match &operation.outcome {
-        Outcome::Done(_) if matches!(operation.action, Command::Write(_)) => Some(Reply::Nothing),
+        Outcome::Done(_) if matches!(operation.command, Command::Write(_)) => Some(Reply::Nothing),
         Outcome::Done(seen) => Some(Reply::Saw(value(seen))),
         Outcome::Declined(seen) => Some(Reply::Declined(value(seen))),
         _ => None,
@@ -300,7 +300,7 @@ fn by_stateright(history: &[Operation]) -> bool {
         match reply_of(operation) {
             Some(reply) if !is_begin => drop(tester.on_return(thread, reply).expect("it was invoked")),
             reply => {
-                tester.on_invoke(thread, operation.action.clone()).expect("the thread is free");
+                tester.on_invoke(thread, operation.command.clone()).expect("the thread is free");
                 n_abandoned[client] += usize::from(reply.is_none());
             }
         }
@@ -311,7 +311,7 @@ fn by_stateright(history: &[Operation]) -> bool {
 /// Returns `todc-utils`' verdict on a history of reads and writes.
 fn by_todc(history: &[Operation]) -> bool {
     let is_indeterminate = |operation: &Operation| {
-        reply_of(operation).is_none() && operation.action.is_write() && operation.outcome.may_have_effect()
+        reply_of(operation).is_none() && operation.command.is_write() && operation.outcome.may_have_effect()
     };
     let indeterminate: Vec<OpId> =
         history.iter().filter(|operation| is_indeterminate(operation)).map(|write| write.id).collect();
@@ -325,7 +325,7 @@ fn by_todc(history: &[Operation]) -> bool {
                 None if is_chosen(operation.id) => Tick(u64::MAX),
                 None => continue,
             };
-            let call = match &operation.action {
+            let call = match &operation.command {
                 Command::Write(value) => ReadWriteOp::Write(value.clone()),
                 _ => ReadWriteOp::Read(value(operation.outcome.seen())),
             };
@@ -343,7 +343,7 @@ fn is_legal(history: &[Operation], order: &[OpId]) -> bool {
     let mut register = Register(None);
     let all: Vec<&Operation> = order.iter().map(|id| &history[id.0 as usize]).collect();
     all.iter().enumerate().all(|(at, operation)| {
-        let actual = register.invoke(&operation.action);
+        let actual = register.invoke(&operation.command);
         let is_right = reply_of(operation).is_none_or(|reply| reply == actual);
         let was_over = |later: &&Operation| {
             reply_of(later).is_some() && later.returned.is_some_and(|end| end <= operation.invoked)
@@ -389,11 +389,11 @@ fn assert_explanation(
     prop_assert!(is_legal(history, &explanation.order), "{:?}", explanation.order);
     prop_assert!(!explanation.order.contains(&explanation.stuck));
     let stuck = &history[explanation.stuck.0 as usize];
-    if stuck.action == Command::Read {
+    if stuck.command == Command::Read {
         prop_assert!(!explanation.could_hold.contains(&value(stuck.outcome.seen())), "{:?}", explanation);
     }
     if explanation.reason != Reason::NoPlace && !options.has_updates && !options.has_dependencies {
-        let is_relevant = |operation: &&Operation| operation.action.is_write() || witnesses.contains(&operation.id);
+        let is_relevant = |operation: &&Operation| operation.command.is_write() || witnesses.contains(&operation.id);
         let subhistory: Vec<Operation> = history.iter().filter(is_relevant).cloned().collect();
         prop_assert!(!by_stateright(&subhistory), "{:?}", witnesses);
     }
@@ -518,7 +518,7 @@ fn sequential(requests: &[(u8, bool)], dropped: usize) -> (Vec<Operation>, Optio
             client: *client,
             replica: 0,
             key: word("x"),
-            action: if *is_write { Command::Write(value) } else { Command::Read },
+            command: if *is_write { Command::Write(value) } else { Command::Read },
             invoked: begin,
             received: Some(begin),
             returned: Some(begin + Tick::MILLISECOND),

@@ -17,11 +17,11 @@ use faultline_model::placement::access::{Access, traffic};
 use faultline_model::placement::dataset::{DataKind, Dataset, generate};
 use faultline_model::placement::fan_out::{Request, measure};
 use faultline_model::placement::load::{Bytes, Data, loads};
-use faultline_model::placement::overload::{self, Decider, Incident, OperatorAction, Overload};
+use faultline_model::placement::overload::{self, Incident, OperatorAction, Overload, RebalancingMode};
 use faultline_model::placement::ring::equal_nodes;
 use faultline_model::placement::routing::{self, OnWrongNode, Route, Routing};
 use faultline_model::placement::salt::{SaltPosition, Salting, salt};
-use faultline_model::placement::strategy::placer;
+use faultline_model::placement::strategy::partitioner;
 use faultline_model::placement::{self, rebalance};
 use faultline_model::prng::{Fnv1a, base32_id};
 use faultline_model::protocols::caspaxos::CasPaxos;
@@ -207,12 +207,12 @@ pub fn plan_fingerprint(scheme: &str, changes: &str) -> Result<String, String> {
 pub fn placed_fingerprint(kind: DataKind, access: Access) -> String {
     let keys = Rc::new(job::run(generate(Dataset { kind, n: 20_000, seed: 5 })));
     let traffic = Rc::new(job::run(traffic(access, Some(kind), keys.clone(), 5)));
-    let placer = Rc::new(placer(&keys, Some(kind), 64, 5));
+    let partitioner = Rc::new(partitioner(&keys, Some(kind), 64, 5));
     let bytes = Bytes::Each(kind.record_bytes());
     let data = Data { kind: Some(kind), keys: keys.clone(), traffic: traffic.clone(), bytes };
-    let loads = job::run(loads(&data, placer.clone()));
-    let salting = Salting { n_hot: 3, m: 10, side: SaltPosition::Behind };
-    let salted = job::run(salt(&data, placer.clone(), salting, loads.clone()));
+    let loads = job::run(loads(&data, partitioner.clone()));
+    let salting = Salting { n_hot: 3, m: 10, position: SaltPosition::Behind };
+    let salted = job::run(salt(&data, partitioner.clone(), salting, loads.clone()));
     let next = Request::Next(keys.get(10_000).to_vec(), 100);
 
     let mut hash = Fnv1a::default();
@@ -221,18 +221,23 @@ pub fn placed_fingerprint(kind: DataKind, access: Access) -> String {
     for load in loads.iter().chain(&salted.loads).flat_map(|loads| &loads.shards) {
         [load.keys, load.bytes, load.reads, load.writes].into_iter().for_each(|number| hash.word(number));
     }
-    for touched in job::run(measure(next, keys, placer)) {
-        touched.read.iter().chain([&touched.asked.start, &touched.asked.end]).for_each(|&n| hash.word(n.into()));
+    for touched in job::run(measure(next, keys, partitioner)) {
+        touched.read.iter().chain([&touched.queried.start, &touched.queried.end]).for_each(|&n| hash.word(n.into()));
     }
     base32_id(hash.finalize())
 }
 
 /// Runs the named overload or routing simulation and returns its fingerprint, or an error message.
 pub fn over_time_fingerprint(name: &str, seed: u64) -> Result<String, String> {
-    let human =
-        Overload { decider: Decider::Human, after_min: 3, order: OperatorAction::AddNode, seed, ..Overload::DEFAULT };
+    let human = Overload {
+        mode: RebalancingMode::Human,
+        after_min: 3,
+        action: OperatorAction::AddNode,
+        seed,
+        ..Overload::DEFAULT
+    };
     let cluster = Overload { seed, ..Overload::DEFAULT };
-    let overload = |settings: Overload, trouble| Ok(overload::run(&Overload { trouble, ..settings }).fingerprint());
+    let overload = |settings: Overload, incident| Ok(overload::run(&Overload { incident, ..settings }).fingerprint());
     let route = |route, on_wrong_node| {
         Ok(routing::run(&Routing { route, on_wrong_node, seed, ..Routing::DEFAULT }).fingerprint())
     };

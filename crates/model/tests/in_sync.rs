@@ -53,7 +53,7 @@ proptest! {
     ) {
         let min = usize::from(protocol.options.in_sync.unwrap().min_replicas);
         let end = run(&protocol, &setup);
-        for write in end.trace.operations.iter().filter(|it| it.action.is_write()) {
+        for write in end.trace.operations.iter().filter(|it| it.command.is_write()) {
             if matches!(write.outcome, Outcome::Refused { .. }) {
                 prop_assert!(end.replicas.iter().all(|(replica, _)| !has(replica, write)));
             }
@@ -71,7 +71,7 @@ proptest! {
         (protocol, setup) in runs("failover=on majority=on fencing=on timeout=20", |n, any| any.max(n / 2 + 1)),
     ) {
         let end = run(&protocol, &setup);
-        for write in end.trace.operations.iter().filter(|it| it.action.is_write() && it.outcome.is_answer()) {
+        for write in end.trace.operations.iter().filter(|it| it.command.is_write() && it.outcome.is_answer()) {
             let n_holders = end.replicas.iter().filter(|(replica, _)| has(replica, write)).count();
             prop_assert!(2 * n_holders > end.replicas.len());
         }
@@ -85,7 +85,7 @@ proptest! {
         let end = run_watched(&protocol, &setup, &mut |moment| newest = newest.max(moment.state.leads()));
         let leader = newest.map_or(0, |term| term.leader);
         let (leader, _) = &end.replicas[usize::from(leader)];
-        for write in end.trace.operations.iter().filter(|it| it.action.is_write() && it.outcome.is_answer()) {
+        for write in end.trace.operations.iter().filter(|it| it.command.is_write() && it.outcome.is_answer()) {
             prop_assert!(has(leader, write));
         }
     }
@@ -136,7 +136,7 @@ fn run_with_controller(n: u8, steps: &str) -> Run<WithOptions> {
     let inner = SingleLeader { failover: Some(failover), ..SingleLeader::new(n) };
     let protocol = like_kafka(inner, ProducerAcks::All, 1, ms(15));
     let setup = Setup::from_steps(&protocol, steps).unwrap();
-    run(&protocol, &Setup { patience: ms(100), ..setup })
+    run(&protocol, &Setup { client_timeout: ms(100), ..setup })
 }
 
 fn leaders(end: &Run<WithOptions>) -> Vec<u8> {
@@ -149,7 +149,7 @@ fn outcomes(end: &Run<WithOptions>) -> Vec<String> {
 
 /// Describes an outcome, without the value that a write replaced.
 fn outcome(operation: &Operation) -> String {
-    if operation.action.is_write() && operation.outcome.is_done() {
+    if operation.command.is_write() && operation.outcome.is_done() {
         return "done".to_owned();
     }
     operation.outcome.to_string()

@@ -36,7 +36,7 @@ fn with_detector(n: u8, detector: Detector) -> Membership {
 
 /// Returns the times from a crash until it is suspected, declared and known to all.
 fn detection_times(protocol: &Membership, seed: u64) -> [Tick; 3] {
-    let crash = views(protocol, seed, "9000 crash r3;21000 heal").deaths[0];
+    let crash = views(protocol, seed, "9000 crash r3;21000 heal").crashes[0];
     [crash.suspected, crash.declared, crash.known].map(|stage| stage.expect("all nodes detect the crash") - crash.at)
 }
 
@@ -44,7 +44,7 @@ fn detection_times(protocol: &Membership, seed: u64) -> [Tick; 3] {
 fn check(runs: &[[Tick; 3]], expected: [f64; 3], tolerance: f64) {
     for (stage, expected) in expected.into_iter().enumerate() {
         let found = Mean::from_samples(runs.iter().map(|run| run[stage].0 as f64 / 1e6)).expect("many runs");
-        assert!((found.value - expected).abs() < found.half + tolerance, "{stage}: {found:?} against {expected}");
+        assert!((found.value - expected).abs() < found.half_width + tolerance, "{stage}: {found:?} against {expected}");
     }
 }
 
@@ -71,7 +71,7 @@ fn large_clusters_suspect_as_soon_but_declare_later() {
             Mean::from_samples(runs.iter().map(|run| (run[to] - from(run)).0 as f64 / 1e6)).expect("many runs")
         };
         let first = mean(&|_| Tick::ZERO, 0);
-        assert!((first.value - suspected).abs() < first.half + tolerance, "{n}: {first:?}");
+        assert!((first.value - suspected).abs() < first.half_width + tolerance, "{n}: {first:?}");
         // Nearly all of the variance is in the first suspicion.
         let [declaration_delay, unsynchronised, synchronised] = [1, 2, 3].map(|stage| mean(&|run| run[0], stage).value);
         assert!((declaration_delay + late - (declared - suspected)).abs() < tolerance, "{n}: {declaration_delay}");
@@ -123,7 +123,7 @@ fn false_suspicion_rate_matches_the_closed_form() {
 
 /// Returns the ids of the live nodes that were declared dead.
 fn false_positives(views: &MembershipViews) -> String {
-    let mut names: Vec<u8> = views.alarms.iter().map(|false_positive| false_positive.about).collect();
+    let mut names: Vec<u8> = views.false_positives.iter().map(|false_positive| false_positive.about).collect();
     names.sort();
     names.iter().map(u8::to_string).collect::<Vec<_>>().join(" ")
 }
@@ -149,7 +149,7 @@ fn a_long_pause_causes_a_false_positive_but_a_short_one_does_not() {
 fn every_detector_mistakes_a_slow_node_for_a_dead_one() {
     let detectors = [
         Detector::Swim(Swim::default()),
-        Detector::TimeOut(SECONDS(3)),
+        Detector::Timeout(SECONDS(3)),
         Detector::Accrual { phi: 8, intervals: Intervals::Normal },
     ];
     for detector in detectors {
@@ -159,7 +159,7 @@ fn every_detector_mistakes_a_slow_node_for_a_dead_one() {
             _ => "5000 slow r0 6000;5000 slow r1 6000",
         };
         let found = views(&with_detector(10, detector), 1, steps);
-        assert!(!found.alarms.is_empty(), "{detector:?}");
+        assert!(!found.false_positives.is_empty(), "{detector:?}");
     }
 }
 
@@ -178,7 +178,7 @@ fn each_side_of_a_partition_declares_the_other_dead() {
 #[test]
 fn a_restarted_node_is_readmitted() {
     let found = views(&Membership::new(10), 1, "2000 crash r3;12000 restart r3;14000 heal");
-    assert!(found.deaths[0].known.is_some() && found.deaths[0].is_over);
+    assert!(found.crashes[0].known.is_some() && found.crashes[0].is_over);
     assert!(found.at(SECONDS(20)).iter().all(|state| *state == State::Alive));
     assert_eq!((found.is_complete(), false_positives(&found)), (None, String::new()));
 }
@@ -187,11 +187,11 @@ fn a_restarted_node_is_readmitted() {
 fn all_to_all_heartbeats_cost_600_messages_a_second() {
     let sent = |detector| {
         let trace = run_trace(&with_detector(25, detector), (1, 0), "");
-        let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
-        trace.parcels.iter().filter(is_probe).count()
+        let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Heartbeat));
+        trace.payloads.iter().filter(is_probe).count()
     };
     // Totals over ten seconds.
-    assert_eq!(sent(Detector::TimeOut(SECONDS(5))), 6_000);
+    assert_eq!(sent(Detector::Timeout(SECONDS(5))), 6_000);
     assert_eq!(sent(Detector::Swim(Swim::default())), 250);
 }
 
@@ -200,7 +200,7 @@ fn the_accrual_timeout_depends_on_the_interval_distribution() {
     for (intervals, from_ms, to_ms) in [(Intervals::Normal, 1_500, 1_600), (Intervals::Exponential, 18_300, 18_500)] {
         let found = views(&with_detector(3, Detector::Accrual { phi: 8, intervals }), 1, "20000 crash r2;40000 heal");
         // The last heartbeat arrived up to a second before the crash.
-        let silence = found.deaths[0].declared.expect("the crash is detected") - found.deaths[0].at;
+        let silence = found.crashes[0].declared.expect("the crash is detected") - found.crashes[0].at;
         assert!((from_ms - 1_000..to_ms).contains(&(silence.0 / 1_000)), "{intervals:?}: {silence:?}");
     }
 }

@@ -40,7 +40,7 @@ fn two_sites(conflicts: &str) -> FinalState {
 #[test]
 fn a_write_waits_for_no_other_site() {
     let state = two_sites("lww");
-    let writes = state.recording.operations().iter().filter(|operation| operation.action.is_write());
+    let writes = state.recording.operations().iter().filter(|operation| operation.command.is_write());
     let times: Vec<u64> = writes.map(|write| write.returned.expect("an answer").0 - write.invoked.0).collect();
     assert_eq!(times, [2_000; 8]);
 }
@@ -51,7 +51,7 @@ fn losses_lists_the_writes_lost_to_last_write_wins() {
     let AnyProtocol::MultiLeader(protocol) = cluster else { panic!("multi-leader") };
     let trace = faultline_model::world::run(&protocol, &setup).trace;
     let name = |op: OpId| trace.operations[op.0 as usize].to_string();
-    let line = |loss: &Loss| format!("{} {} is lost to {}", ms(loss.at), name(loss.lost), name(loss.kept));
+    let line = |loss: &Loss| format!("{} {} is lost to {}", ms(loss.at), name(loss.lost), name(loss.winner));
     let lines: Vec<String> = losses(&trace).iter().map(line).collect();
     expect![[r#"
         113 c0 write x=0 is lost to c1 write x=1

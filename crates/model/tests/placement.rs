@@ -5,14 +5,14 @@ use std::rc::Rc;
 use faultline_model::job::{Job, run};
 use faultline_model::maths::load_skew::cv_ppm;
 use faultline_model::maths::placement::hash_cv;
-use faultline_model::placement::access::{Access, READS_A_DAY, Traffic, WRITES_A_DAY, first_part, traffic};
+use faultline_model::placement::access::{Access, READS_A_DAY, Traffic, WRITES_A_DAY, partition_key, traffic};
 use faultline_model::placement::dataset::{DataKind, Dataset, generate};
 use faultline_model::placement::fan_out::{Request, measure};
 use faultline_model::placement::key_import::{ImportedKeys, Reader};
 use faultline_model::placement::keys::Keys;
 use faultline_model::placement::load::{Bytes, Data, Load, loads, skew};
 use faultline_model::placement::salt::{SaltPosition, Salting, salt};
-use faultline_model::placement::strategy::{Nodes, Strategy as Sharding, placer};
+use faultline_model::placement::strategy::{Nodes, Strategy as Sharding, partitioner};
 use proptest::prelude::*;
 
 /// Imports a text fed in chunks whose sizes cycle through `sizes`.
@@ -85,11 +85,11 @@ proptest! {
         let traffic = Rc::new(run(traffic(access, None, keys.clone(), seed)));
         let bytes: Rc<Vec<u32>> = Rc::new((0..keys.len() as u32).map(|at| at * 7).collect());
         let data = Data { kind: None, keys: keys.clone(), traffic: traffic.clone(), bytes: Bytes::Of(bytes.clone()) };
-        let placer = Rc::new(placer(&keys, None, n_shards, seed));
-        for loads in run_in_slices(loads(&data, placer.clone()), &slices) {
+        let partitioner = Rc::new(partitioner(&keys, None, n_shards, seed));
+        for loads in run_in_slices(loads(&data, partitioner.clone()), &slices) {
             let mut expect = vec![Load::default(); n_shards as usize];
             for (at, key) in keys.iter().enumerate() {
-                let shard = placer.shard_of(loads.strategy, at as u32, key);
+                let shard = partitioner.shard_of(loads.strategy, at as u32, key);
                 expect[shard as usize] += Load {
                     keys: 1,
                     bytes: bytes[at].into(),
@@ -105,23 +105,23 @@ proptest! {
     fn ranges_are_ordered_and_compound_keys_stay_together(
         keys in imported_keys(), n_shards in 1u32..70, seed: u64,
     ) {
-        let placer = placer(&keys, None, n_shards, seed);
+        let partitioner = partitioner(&keys, None, n_shards, seed);
         let mut sorted: Vec<&[u8]> = keys.iter().collect();
         sorted.sort_unstable();
         for strategy in [Sharding::RangeFixed, Sharding::RangeAdapted] {
-            let shards: Vec<u32> = sorted.iter().map(|key| placer.shard_of(strategy, 0, key)).collect();
+            let shards: Vec<u32> = sorted.iter().map(|key| partitioner.shard_of(strategy, 0, key)).collect();
             prop_assert!(shards.is_sorted(), "{:?}: {:?}", strategy, shards);
         }
         for (left, right) in sorted.iter().zip(sorted.iter().skip(1)) {
-            if first_part(left) == first_part(right) {
-                let shard = |key: &[u8]| placer.shard_of(Sharding::Compound, 0, key);
+            if partition_key(left) == partition_key(right) {
+                let shard = |key: &[u8]| partitioner.shard_of(Sharding::Compound, 0, key);
                 prop_assert_eq!(shard(left), shard(right));
             }
         }
         // With fewer than 10,000 keys, adapted ranges are built from all of them, so their sizes differ by at most one
         // unless shards share keys.
         let mut n_each = vec![0; n_shards as usize];
-        sorted.iter().for_each(|key| n_each[placer.shard_of(Sharding::RangeAdapted, 0, key) as usize] += 1);
+        sorted.iter().for_each(|key| n_each[partitioner.shard_of(Sharding::RangeAdapted, 0, key) as usize] += 1);
         if !sorted.is_empty() {
             prop_assert!(n_each.iter().all(|&n| n <= sorted.len().div_ceil(n_shards as usize)), "{:?}", n_each);
         }
@@ -133,7 +133,7 @@ proptest! {
         from in "[ab/é ]{0,6}", to in "[ab/é ]{0,6}", n in 1u16..9, slices in prop::collection::vec(0u32..99, 1..4),
     ) {
         let keys = Rc::new(keys);
-        let placer = Rc::new(placer(&keys, None, n_shards, seed));
+        let partitioner = Rc::new(partitioner(&keys, None, n_shards, seed));
         let (from, to) = (from.into_bytes(), to.into_bytes());
         let mut sorted: Vec<&[u8]> = keys.iter().collect();
         sorted.sort_unstable();
@@ -144,16 +144,16 @@ proptest! {
             (Request::Next(from.clone(), n), from_on().take(n.into()).collect()),
         ];
         for (request, found) in cases {
-            for touched in run_in_slices(measure(request.clone(), keys.clone(), placer.clone()), &slices) {
+            for touched in run_in_slices(measure(request.clone(), keys.clone(), partitioner.clone()), &slices) {
                 let context = format!("{request:?} {:?}", touched.strategy);
                 prop_assert_eq!(touched.n_returned as usize, found.len(), "{}", context);
-                prop_assert!(!touched.asked.is_empty() && touched.asked.end <= n_shards, "{}", context);
+                prop_assert!(!touched.queried.is_empty() && touched.queried.end <= n_shards, "{}", context);
                 // Every shard with a matching key was queried, and reads at least what it returns.
                 let reads = (0..n_shards).filter(|&shard| touched.read[shard as usize] > 0);
-                prop_assert!(reads.into_iter().all(|shard| touched.asked.contains(&shard)), "{}", context);
+                prop_assert!(reads.into_iter().all(|shard| touched.queried.contains(&shard)), "{}", context);
                 for key in &found {
                     let at = keys.iter().position(|other| other == *key).expect("a key") as u32;
-                    let shard = placer.shard_of(touched.strategy, at, key) as usize;
+                    let shard = partitioner.shard_of(touched.strategy, at, key) as usize;
                     prop_assert!(touched.read[shard] > 0, "{}", context);
                 }
                 let is_exact = !matches!(request, Request::Next(..));
@@ -161,7 +161,7 @@ proptest! {
                 prop_assert_eq!(n_least, found.len() as u64, "{}", context);
                 prop_assert_eq!(touched.n_nodes(&Nodes::equal(1)), 1);
                 if touched.strategy == Sharding::Random {
-                    prop_assert_eq!(touched.asked, 0..n_shards);
+                    prop_assert_eq!(touched.queried, 0..n_shards);
                 }
             }
         }
@@ -182,10 +182,10 @@ proptest! {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed })));
         let traffic = Rc::new(run(traffic(access, Some(kind), keys.clone(), seed)));
         let data = Data { kind: Some(kind), keys: keys.clone(), traffic, bytes: Bytes::Each(kind.record_bytes()) };
-        let placer = Rc::new(placer(&keys, Some(kind), 32, seed));
-        let before = run(loads(&data, placer.clone()));
-        let salting = Salting { n_hot, m, side: SaltPosition::InFront };
-        let salted = run(salt(&data, placer, salting, before.clone()));
+        let partitioner = Rc::new(partitioner(&keys, Some(kind), 32, seed));
+        let before = run(loads(&data, partitioner.clone()));
+        let salting = Salting { n_hot, m, position: SaltPosition::InFront };
+        let salted = run(salt(&data, partitioner, salting, before.clone()));
         let hot = salted.hot.iter().map(|hot| hot.load.reads).sum::<u64>();
         for (before, after) in before.iter().zip(&salted.loads) {
             let (before, after) = (before.total(), after.total());
@@ -264,10 +264,10 @@ fn hashed_and_random_skew_match_the_closed_form() {
         for seed in 0..n_seeds {
             // Names differ by seed, so their hashes do.
             let keys = run(generate(Dataset { kind: DataKind::Names, n: n_keys, seed }));
-            let placer = placer(&keys, Some(DataKind::Names), n_nodes.into(), seed);
+            let partitioner = partitioner(&keys, Some(DataKind::Names), n_nodes.into(), seed);
             let mut n_each = vec![0; n_nodes.into()];
             for (at, key) in keys.iter().enumerate() {
-                n_each[placer.shard_of(strategy, at as u32, key) as usize] += 1;
+                n_each[partitioner.shard_of(strategy, at as u32, key) as usize] += 1;
             }
             squares += u64::from(cv_ppm(&n_each, nodes.weights())).pow(2);
         }
@@ -280,11 +280,11 @@ fn hashed_and_random_skew_match_the_closed_form() {
 #[test]
 fn skew_accounts_for_node_weights() {
     let keys = run(generate(Dataset { kind: DataKind::Users, n: 100_000, seed: 1 }));
-    let placer = placer(&keys, Some(DataKind::Users), 400, 1);
+    let partitioner = partitioner(&keys, Some(DataKind::Users), 400, 1);
     let nodes = Nodes::new(&[1, 1, 2]);
     let mut n_each = vec![0; 3];
     for key in keys.iter() {
-        n_each[nodes.node_of(placer.shard_of(Sharding::Hash, 0, key), 400)] += 1;
+        n_each[nodes.node_of(partitioner.shard_of(Sharding::Hash, 0, key), 400)] += 1;
     }
     let fair = skew(&n_each, &nodes);
     assert!(fair.max_permille < 1020, "{fair:?}");

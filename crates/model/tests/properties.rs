@@ -73,9 +73,9 @@ struct MessageEvents {
 
 /// Returns each message's events, indexed by message id.
 fn message_events(recording: &dyn Recording) -> Vec<MessageEvents> {
-    let mut all: Vec<MessageEvents> = recording.journeys().iter().map(|_| MessageEvents::default()).collect();
+    let mut all: Vec<MessageEvents> = recording.messages().iter().map(|_| MessageEvents::default()).collect();
     for event in recording.events() {
-        match event.what {
+        match event.kind {
             EventKind::Sent(message) => all[message.0 as usize].n_sent += 1,
             EventKind::Delivered(message) => all[message.0 as usize].delivered.push(event.at),
             EventKind::Lost(message) => all[message.0 as usize].lost.push(event.at),
@@ -88,19 +88,19 @@ fn message_events(recording: &dyn Recording) -> Vec<MessageEvents> {
 
 /// Asserts that each message is sent once and ends at most once, and that its record agrees with its events.
 fn assert_conserved(recording: &dyn Recording) {
-    for (id, (events, record)) in message_events(recording).iter().zip(recording.journeys()).enumerate() {
+    for (id, (events, record)) in message_events(recording).iter().zip(recording.messages()).enumerate() {
         assert_eq!(events.n_sent, 1, "m{id}");
-        let ends = match record.fate {
-            DeliveryStatus::Underway => (vec![], vec![]),
+        let ends = match record.status {
+            DeliveryStatus::InFlight => (vec![], vec![]),
             DeliveryStatus::Delivered => (record.ended.into_iter().collect(), vec![]),
-            DeliveryStatus::Cut | DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Down => {
+            DeliveryStatus::Partitioned | DeliveryStatus::Lost | DeliveryStatus::Dropped | DeliveryStatus::Down => {
                 (vec![], record.ended.into_iter().collect())
             }
         };
         assert_eq!((&events.delivered, &events.lost), (&ends.0, &ends.1), "m{id} {record:?}");
         assert_eq!(events.n_held > 0, record.was_held, "m{id}");
-        assert_eq!(record.ended.is_none(), record.fate == DeliveryStatus::Underway, "m{id}");
-        if record.fate == DeliveryStatus::Delivered {
+        assert_eq!(record.ended.is_none(), record.status == DeliveryStatus::InFlight, "m{id}");
+        if record.status == DeliveryStatus::Delivered {
             let ended = record.ended.expect("an end");
             assert!(ended == record.due || record.was_held && ended > record.due, "m{id} {record:?}");
         }
@@ -125,9 +125,9 @@ fn assert_sessions(recording: &dyn Recording) {
 fn assert_crashed_replicas_are_idle(recording: &dyn Recording) {
     let mut is_up = vec![true; usize::from(recording.n_replicas())];
     for event in recording.events() {
-        let actor = match event.what {
+        let actor = match event.kind {
             EventKind::Step(step) => {
-                match recording.steps()[usize::from(step)].deed {
+                match recording.steps()[usize::from(step)].action {
                     Action::Crash(replica) if replica < recording.n_replicas() => is_up[usize::from(replica)] = false,
                     Action::Restart(replica) if replica < recording.n_replicas() => is_up[usize::from(replica)] = true,
                     _ => {}
@@ -139,9 +139,9 @@ fn assert_crashed_replicas_are_idle(recording: &dyn Recording) {
             }
             // A duplicate is made by a step or by the network, not by the sender.
             EventKind::Sent(message) if !recording.label(message).ends_with("(copy)") => {
-                recording.journey(message).from
+                recording.message_record(message).from
             }
-            EventKind::Delivered(message) => recording.journey(message).to,
+            EventKind::Delivered(message) => recording.message_record(message).to,
             _ => continue,
         };
         if let Endpoint::Replica(replica) = actor {
@@ -156,7 +156,7 @@ fn assert_terminates_once_healed(scenario: &TestScenario) {
     healed.network += " events=200000";
     let recording = run(&healed).recording;
     assert!(!recording.is_cut_short());
-    assert!(recording.journeys().iter().all(|record| record.fate != DeliveryStatus::Underway));
+    assert!(recording.messages().iter().all(|record| record.status != DeliveryStatus::InFlight));
     assert!(recording.operations().iter().all(|operation| operation.outcome != Outcome::Pending));
 }
 
@@ -175,8 +175,8 @@ fn a_failover_timeout_below_the_latency_still_lets_the_run_end() {
 fn arrivals(recording: &dyn Recording) -> BTreeMap<(usize, usize), Vec<MessageId>> {
     let mut arrivals: BTreeMap<_, Vec<MessageId>> = BTreeMap::new();
     for event in recording.events() {
-        if let EventKind::Delivered(message) = event.what {
-            let record = recording.journey(message);
+        if let EventKind::Delivered(message) = event.kind {
+            let record = recording.message_record(message);
             arrivals.entry((record.from.index(), record.to.index())).or_default().push(message);
         }
     }
@@ -257,8 +257,8 @@ proptest! {
     )) {
         let recording = run(&with_steps(&scenario, &["81 release"])).recording;
         // A ping may still be in flight when everything else has ended.
-        let is_not_lost = |record: &MessageRecord| record.fate == DeliveryStatus::Delivered || record.due > recording.end();
-        assert!(recording.journeys().iter().all(is_not_lost));
+        let is_not_lost = |record: &MessageRecord| record.status == DeliveryStatus::Delivered || record.due > recording.end();
+        assert!(recording.messages().iter().all(is_not_lost));
     }
 
     #[test]
@@ -286,7 +286,7 @@ proptest! {
             assert_eq!(stored, first, "{}\n{}", scenario.text(), state.recording.story());
         }
         let operations = state.recording.operations();
-        let is_known = |operation: &Operation| !operation.action.is_write() || operation.outcome.is_answer();
+        let is_known = |operation: &Operation| !operation.command.is_write() || operation.outcome.is_answer();
         if operations.iter().all(is_known) && !scenario.protocol.contains("conflicts=lww") {
             let verdict = acked_write_lost::check(&WriteOrder::new(operations), &state.replicas, state.recording.end());
             assert!(verdict.holds(), "{}\n{:?}\n{}", scenario.text(), verdict, state.recording.story());
@@ -303,7 +303,7 @@ proptest! {
         let scenario = with_healing(&TestScenario { protocol, network, steps: [increments, faults].concat() });
         let state = final_state(&scenario);
         let sum = |is_counted: &dyn Fn(&Outcome) -> bool| -> i64 {
-            let amount = |operation: &Operation| match operation.action {
+            let amount = |operation: &Operation| match operation.command {
                 Command::Increment(amount) if is_counted(&operation.outcome) => i64::from(amount),
                 _ => 0,
             };
@@ -336,7 +336,7 @@ proptest! {
     #[test]
     fn raft_committed_prefixes_agree(scenario in scenarios(strategies::raft(), strategies::network(), StepKinds::Any)) {
         let run = raft_run(&scenario);
-        let committed = run.replicas.iter().map(|(replica, _)| &replica.entries()[..replica.n_committed() as usize]);
+        let committed = run.replicas.iter().map(|(replica, _)| &replica.entries()[..replica.commit_index() as usize]);
         let longest = committed.clone().max_by_key(|entries| entries.len()).unwrap_or_default();
         for entries in committed {
             assert!(longest.starts_with(entries), "{}\n{}", scenario.text(), run.trace.story());
@@ -371,11 +371,11 @@ fn a_one_way_partition_drops_only_that_direction() {
     let statuses = |from: &[Endpoint], to: &[Endpoint]| -> Vec<DeliveryStatus> {
         let is_on =
             |record: &&faultline_model::trace::MessageRecord| from.contains(&record.from) && to.contains(&record.to);
-        recording.journeys().iter().filter(is_on).map(|record| record.fate).collect()
+        recording.messages().iter().filter(is_on).map(|record| record.status).collect()
     };
     assert_eq!(
         statuses(&[r0], &others),
-        [DeliveryStatus::Cut, DeliveryStatus::Cut, DeliveryStatus::Cut],
+        [DeliveryStatus::Partitioned, DeliveryStatus::Partitioned, DeliveryStatus::Partitioned],
         "two Stores, and one Stored back to r1"
     );
     assert_eq!(statuses(&others, &[r0]), [DeliveryStatus::Delivered], "the Store of r1");
@@ -389,7 +389,7 @@ fn full_duplication_delivers_every_message_twice() {
         steps: vec!["1 write c0 r0 x".into()],
     };
     let recording = run(&scenario).recording;
-    let labels: Vec<String> = (0..recording.journeys().len()).map(|id| recording.label(MessageId(id as u32))).collect();
+    let labels: Vec<String> = (0..recording.messages().len()).map(|id| recording.label(MessageId(id as u32))).collect();
     let count = |label: &str| labels.iter().filter(|known| *known == label).count();
     assert_eq!([count("Store x=0"), count("Store x=0 (copy)")], [2, 2]);
     assert_eq!([count("Stored x"), count("Stored x (copy)")], [4, 4], "each copy is answered");
@@ -427,10 +427,10 @@ fn a_periodic_timer_is_not_doubled_by_a_restart() {
         };
         let recording = run(&scenario).recording;
         let is_digest = |id: &usize| {
-            recording.journeys()[*id].from == Endpoint::Replica(0)
+            recording.messages()[*id].from == Endpoint::Replica(0)
                 && recording.label(MessageId(*id as u32)).starts_with("Digest")
         };
-        (0..recording.journeys().len()).filter(is_digest).count()
+        (0..recording.messages().len()).filter(is_digest).count()
     };
     let (plain, restarted) = (n_digests(&["21 heal"]), n_digests(&["20 crash r0", "21 restart r0"]));
     assert!(plain > 25 && restarted.abs_diff(plain) <= 2, "{plain} and {restarted}");
@@ -445,7 +445,7 @@ fn released_messages_arrive_before_those_due_at_the_same_time() {
     };
     let recording = run(&scenario).recording;
     let order = &arrivals(&*recording)[&(Endpoint::Replica(0).index(), Endpoint::Replica(1).index())];
-    let dues: Vec<u64> = order.iter().map(|message| recording.journey(*message).due.0).collect();
+    let dues: Vec<u64> = order.iter().map(|message| recording.message_record(*message).due.0).collect();
     assert_eq!(dues, [2_000, 4_000]);
 }
 

@@ -4,7 +4,7 @@
 use faultline_model::explore::{Faults, Scope, State, explore};
 use faultline_model::job;
 use faultline_model::leadership::leadership_intervals;
-use faultline_model::maths::confidence::Share;
+use faultline_model::maths::confidence::Proportion;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::raft::trials::{Trials, has_lost, steps};
@@ -25,7 +25,7 @@ fn setup(seed: u64, n: u8, text: &str) -> Setup {
         n_replicas: n,
         n_clients: 3,
         network,
-        patience: client_timeout,
+        client_timeout,
         settle: Tick(400_000),
         steps,
         ..Setup::default()
@@ -37,8 +37,8 @@ fn setup(seed: u64, n: u8, text: &str) -> Setup {
 /// Returns whether any ordering loses an acknowledged write. `scripts` has one request per client and line. Timers and
 /// crashes may occur at any point. Periodic heartbeats are omitted, because they carry nothing that entries do not.
 fn can_lose(rules: SafetyRules, scripts: &str, (n_timers, n_crashes, n_losses): (u8, u8, u8)) -> bool {
-    let request = |text: &str| match format!("0 {text}").parse::<Step>().map(|step| step.deed) {
-        Ok(Action::Ask(request)) => request,
+    let request = |text: &str| match format!("0 {text}").parse::<Step>().map(|step| step.action) {
+        Ok(Action::Request(request)) => request,
         other => panic!("{text}: {other:?}"),
     };
     let scripts: Vec<Vec<ClientRequest>> = scripts.lines().map(|line| vec![request(line)]).collect();
@@ -71,11 +71,11 @@ fn with_all_rules_no_ordering_loses_a_write() {
 
 #[test]
 fn without_a_rule_some_ordering_loses_a_write() {
-    for rule in [SafetyRule::NewestLog, SafetyRule::CommitFirst, SafetyRule::Majority] {
+    for rule in [SafetyRule::ElectionRestriction, SafetyRule::CommitFirst, SafetyRule::Majority] {
         assert!(can_lose(SafetyRules::without(rule), "write c0 r0 x=1", (1, 0, 0)), "{rule:?}");
     }
-    assert!(can_lose(SafetyRules::without(SafetyRule::KeepLog), "write c0 r0 x=1", (1, 1, 0)));
-    assert!(can_lose(SafetyRules::without(SafetyRule::KeepVote), "write c0 r1 x=1", (2, 1, 0)));
+    assert!(can_lose(SafetyRules::without(SafetyRule::PersistLog), "write c0 r0 x=1", (1, 1, 0)));
+    assert!(can_lose(SafetyRules::without(SafetyRule::PersistVote), "write c0 r1 x=1", (2, 1, 0)));
 }
 
 // Figure 8 of the paper, on three servers.
@@ -114,11 +114,11 @@ fn loss_rate_without_each_rule_matches_an_independent_simulation() {
     let sizes = [0..=1, 20..=200, 500..=900, 980..=1_000];
     let size = |hits: u32| sizes.iter().position(|size| size.contains(&hits));
     let published = [
-        (SafetyRule::NewestLog, 644),
+        (SafetyRule::ElectionRestriction, 644),
         (SafetyRule::CommitFirst, 874),
-        (SafetyRule::KeepLog, 556),
-        (SafetyRule::KeepVote, 58),
-        (SafetyRule::Matching, 131),
+        (SafetyRule::PersistLog, 556),
+        (SafetyRule::PersistVote, 58),
+        (SafetyRule::LogMatching, 131),
         (SafetyRule::Majority, 997),
         (SafetyRule::OwnTerm, 0),
     ];
@@ -136,7 +136,7 @@ fn loss_rate_without_each_rule_matches_an_independent_simulation() {
 fn random_faults_almost_never_reproduce_figure_8() {
     // The independent simulation found it in none of 10,000 runs, which bounds the rate at 0.04%.
     let hits = (0..10_000).filter(|seed| loses(SafetyRules::without(SafetyRule::OwnTerm), *seed)).count() as u32;
-    let (low, _) = Share { hits, trials: 10_000 }.interval95();
+    let (low, _) = Proportion { hits, trials: 10_000 }.interval95();
     assert!(low.up <= 0.000_4, "{hits}");
 }
 
@@ -161,8 +161,8 @@ fn has_lost_agrees_with_the_durability_check() {
 
 /// Returns the sorted leaderless times in milliseconds after a leader crash, for five servers and 500 runs.
 fn leaderless_times(spread_ms: u64) -> Vec<u64> {
-    let timeout = (Tick(150_000), Tick((150 + spread_ms) * 1_000));
-    let protocol = Raft { timeout, ..Raft::new(5) };
+    let election_timeout = (Tick(150_000), Tick((150 + spread_ms) * 1_000));
+    let protocol = Raft { election_timeout, ..Raft::new(5) };
     let leaderless_ms = |seed: u64| {
         // Vary the crash time between two heartbeats.
         let crash = 1_000 + seed % 50;
@@ -199,7 +199,7 @@ fn partial_partition(protocol: Raft) -> (f64, f64) {
     let (mut n_elections, mut n_writes, mut n_failed) = (0, 0, 0);
     for seed in 0..100 {
         let setup = setup(seed, 3, "0 partition r0 | r2;10..9990/50 write c1 x;10000 heal");
-        let run = run(&protocol, &Setup { patience: Tick(50_000), ..setup });
+        let run = run(&protocol, &Setup { client_timeout: Tick(50_000), ..setup });
         n_elections += leadership_intervals(&run.trace).len() - 1;
         n_writes += run.trace.operations.len();
         n_failed += run.trace.operations.iter().filter(|operation| !operation.outcome.is_done()).count();

@@ -44,7 +44,7 @@ fn describe_stage(stage: &Stage) -> String {
     };
     let flows: Vec<String> = stage.flows.iter().map(flow).collect();
     let (moved, retained, min, old) = (stage.n_moved, stage.n_kept, stage.n_moved_min, stage.n_between_old);
-    let migration = format!("{:?} for {} ms", stage.meanwhile, stage.duration.0 / 1_000);
+    let migration = format!("{:?} for {} ms", stage.migration_source, stage.duration.0 / 1_000);
     format!(
         "{}: {moved} of {retained}, at least {min}, between old {old}; {migration}\n  {}",
         stage.change,
@@ -188,7 +188,7 @@ fn the_last_copy_is_restored_from_a_backup() {
     let setup = Setup { nodes: equal_nodes(2), ..setup("ring 10", "fail n0; remove n1") };
     assert!(plan(&setup).is_err());
     let outcome = outcome(&Setup { changes: vec![Change::Fail(0)], ..setup });
-    assert_eq!(outcome.stages[0].meanwhile, MigrationSource::BackupOf(0));
+    assert_eq!(outcome.stages[0].migration_source, MigrationSource::BackupOf(0));
     assert!(outcome.stages[0].flows.iter().all(|flow| flow.from.is_none() && flow.to == 1));
 }
 
@@ -262,7 +262,7 @@ proptest! {
         for state in &outcome.states {
             prop_assert_eq!(state.nodes.iter().map(|(_, n)| n).sum::<u32>(), state.n_keys);
         }
-        for key in &outcome.followed {
+        for key in &outcome.tracked {
             for (state, owner) in outcome.states.iter().zip(&key.owners) {
                 prop_assert_eq!(owner.is_some(), key.number < state.n_keys);
                 prop_assert!(owner.is_none_or(|owner| state.nodes.iter().any(|(node, _)| node.id == owner)));

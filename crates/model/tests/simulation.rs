@@ -213,7 +213,7 @@ fn the_number_of_events_is_bounded() {
     let few = run("a 99% mttr 10m", Settings::new(1));
     assert!(few.n_years() < YEARS_MAX && few.n_years() > 80, "{}", few.n_years());
     assert_eq!(few.system.down.len(), BARS_MAX);
-    assert_eq!(few.system.n_not_kept(), few.system.n_outages - BARS_MAX as u64);
+    assert_eq!(few.system.n_omitted(), few.system.n_outages - BARS_MAX as u64);
     let error = simulate(&diagram("a 99% > b 99% mttr 1s"), &Settings::new(1)).expect_err("10 ms up, 1 s down");
     let expect = "too many outages to simulate: `b` fails 315570 times a year; give it a longer time to repair, such as \
                   `mttr 1h`, or a better availability";
@@ -246,7 +246,7 @@ proptest! {
         let settings = Settings { years_max: 1, ..Settings::new(seed) };
         let Ok(simulation) = simulate(&diagram, &settings) else { return Ok(()) };
         let rows = simulation.instances.iter().chain([&simulation.system]);
-        if rows.clone().any(|timeline| timeline.n_not_kept() > 0) {
+        if rows.clone().any(|timeline| timeline.n_omitted() > 0) {
             return Ok(());
         }
         let is_down = |timeline: &OutageTimeline, tick: Tick| timeline.down.iter().any(|(from, to)| *from <= tick && tick < *to);

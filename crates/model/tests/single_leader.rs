@@ -84,7 +84,7 @@ fn is_in(log: &[&Entry], operation: &Operation) -> bool {
 
 /// Returns the acknowledged writes.
 fn acked(operations: &[Operation]) -> impl Iterator<Item = &Operation> {
-    operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_answer())
+    operations.iter().filter(|operation| operation.command.is_write() && operation.outcome.is_answer())
 }
 
 /// Asserts that no log contains an operation twice.
@@ -246,8 +246,8 @@ proptest! {
 
 /// Returns a scope of three replicas. `scripts` has one line of comma-separated requests per client.
 fn scope(scripts: &str, n_losses: u8, n_timers: u8, n_crashes: u8) -> Scope {
-    let request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
-        Ok(Action::Ask(request)) => request,
+    let request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.action) {
+        Ok(Action::Request(request)) => request,
         other => panic!("{text}: {other:?}"),
     };
     let script = |line: &str| line.split(',').map(request).collect::<Vec<ClientRequest>>();

@@ -19,8 +19,8 @@ const CONSENSUS: CasPaxos = CasPaxos { timeout: Tick(50_000), retry_pause_max: T
 
 /// Returns a fault-free scope of three replicas. `scripts` has one line of comma-separated requests per client.
 fn scope(scripts: &str) -> Scope {
-    let request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
-        Ok(Action::Ask(request)) => request,
+    let request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.action) {
+        Ok(Action::Request(request)) => request,
         other => panic!("{text}: {other:?}"),
     };
     let script = |line: &str| line.split(',').map(request).collect::<Vec<ClientRequest>>();

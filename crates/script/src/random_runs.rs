@@ -146,7 +146,7 @@ impl RunBuilder<'_> {
             RandomAction::ReadLikes => vec![step(at, request(client, coordinator, "likes", Command::Read))],
             RandomAction::Stand => {
                 self.last_candidate = Some(server);
-                vec![step(at, Action::Stand(server))]
+                vec![step(at, Action::ElectionTimeout(server))]
             }
             RandomAction::Restart | RandomAction::RestartA | RandomAction::Burn if at < self.next_crash_ms => {
                 Vec::new()
@@ -199,7 +199,7 @@ impl RunBuilder<'_> {
 
 fn request(client: u8, server: u8, key: &str, command: Command) -> Action {
     let key: ShortStr = key.parse().unwrap_or_else(|_| unreachable!("the keys above are valid"));
-    Action::Ask(ClientRequest { client, replica: Some(server), key, action: Some(command) })
+    Action::Request(ClientRequest { client, replica: Some(server), key, action: Some(command) })
 }
 
 fn step(at_ms: u64, action: Action) -> Step {

@@ -159,7 +159,7 @@ fn try_groups<P: Checkable>(
     let scenario = build_scenario(challenge, servers, groups, seed);
     let CheckedRun { run, trouble, .. } = challenge.run_scenario(servers, &scenario);
     let n_calls: u32 = run.replicas.iter().map(|(server, _)| P::n_calls(server)).sum();
-    *work += run.trace.journeys.len() as u32 + n_calls;
+    *work += run.trace.messages.len() as u32 + n_calls;
     Some(Counterexample { scenario, trouble: trouble?, how: SearchMethod::ByLuck })
 }
 
@@ -199,11 +199,11 @@ fn build_scenario<P: Checkable>(challenge: &Challenge, servers: &P, groups: &[Ve
     let mut scenario = Scenario { steps: groups.concat(), seed };
     scenario.steps.sort_by_key(|step| step.at);
     for index in 0..scenario.steps.len() {
-        if matches!(scenario.steps[index].deed, Action::Duplicate(_)) {
+        if matches!(scenario.steps[index].action, Action::Duplicate(_)) {
             let before = Scenario { steps: scenario.steps[..index].to_vec(), seed };
-            let messages = run_until(servers, &challenge.setup(&before), scenario.steps[index].at).trace.journeys;
+            let messages = run_until(servers, &challenge.setup(&before), scenario.steps[index].at).trace.messages;
             let request = messages.iter().rposition(|message| matches!(message.from, Endpoint::Client(_)));
-            scenario.steps[index].deed = Action::Duplicate(MessageId(request.unwrap_or(messages.len()) as u32));
+            scenario.steps[index].action = Action::Duplicate(MessageId(request.unwrap_or(messages.len()) as u32));
         }
     }
     scenario

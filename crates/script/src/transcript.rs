@@ -13,7 +13,7 @@ use faultline_model::run_file::RecordedRun;
 use faultline_model::scenario::Step;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, MessageRecord, Recording};
-use faultline_model::world::{Setup, World};
+use faultline_model::world::{Setup, Simulator};
 
 use crate::challenges::{Challenge, Checkable, Failure, N_CLIENTS, Scenario};
 
@@ -166,7 +166,7 @@ impl Transcript {
 fn record_states<P: Checkable>(servers: &P, setup: &Setup, events: &[Event]) -> Vec<(Tick, u8, ServerState)> {
     let mut times: Vec<Tick> = [Tick::ZERO].into_iter().chain(events.iter().map(|event| event.at)).collect();
     times.dedup();
-    let mut world = World::new(servers, setup);
+    let mut world = Simulator::new(servers, setup);
     let mut states = Vec::new();
     let mut last = vec![None; usize::from(setup.n_replicas)];
     for at in times.into_iter().take(MOMENTS_MAX) {
@@ -205,8 +205,8 @@ impl Recording for Transcript {
         self.run.events()
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
-        self.run.journeys()
+    fn messages(&self) -> &[MessageRecord] {
+        self.run.messages()
     }
 
     fn operations(&self) -> &[Operation] {

@@ -22,7 +22,7 @@ pub struct ActionTime {
 pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> {
     let (_, next) = state.next_step()?;
     if let Some(step) = parse_steps(&format!("0 {}", next.opened_by)).0.pop() {
-        return Some(UserActionKind::Step(step.deed));
+        return Some(UserActionKind::Step(step.action));
     }
 
     let next_actions = user_actions(&scene::parse::<C>(&next.scene.query));

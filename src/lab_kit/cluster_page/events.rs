@@ -25,7 +25,7 @@ pub fn live_events<C: LiveLab>(config: &C, run: &ClusterRun, since: Tick) -> Liv
         let removed = action.clone();
         LiveAction { at: action.at, name, without: Rc::new(move || without(config.clone(), &removed).to_query()) }
     };
-    let is_request = |action: &UserAction| matches!(action.kind, UserActionKind::Step(Action::Ask(_)));
+    let is_request = |action: &UserAction| matches!(action.kind, UserActionKind::Step(Action::Request(_)));
     let actions = run.actions.iter().filter(|action| action.at > since && !is_request(action));
     LiveEvents { actions: actions.map(action).collect(), requests: requests(&run.model, since, run.stale_from) }
 }
@@ -59,7 +59,7 @@ fn name_change<C: LiveLab>(key: &str, value: &str) -> String {
 fn without<C: LiveLab>(mut config: C, UserAction { at, kind }: &UserAction) -> C {
     let scenario = config.scenario_mut();
     match kind {
-        UserActionKind::Step(action) => scenario.steps.retain(|step| step.at != *at || step.deed != *action),
+        UserActionKind::Step(action) => scenario.steps.retain(|step| step.at != *at || step.action != *action),
         UserActionKind::Set(key, _) => scenario.live.changes.retain(|change| change.at != *at || change.key != *key),
     }
     config.clear_fingerprint();

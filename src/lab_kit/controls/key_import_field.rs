@@ -321,7 +321,7 @@ fn bad_rows(imported: &ImportedKeys) -> Html {
     let bad_row = |bad: &BadRow| Row {
         class: "",
         name: text(bad.line.to_string()),
-        cells: vec![text(bad.text.clone()), message(&bad.fault.to_string())],
+        cells: vec![text(bad.text.clone()), message(&bad.error.to_string())],
     };
     let n_more = imported.n_bad as usize - imported.bad.len();
     html! {
@@ -391,7 +391,7 @@ mod tests {
         reader.feed(text);
         let imported = reader.finish();
         assert_eq!((imported.keys.len(), imported.n_bad), (0, 5));
-        assert!(imported.bad[0].fault.to_string().starts_with("`3.0E+01` is no number of reads"));
+        assert!(imported.bad[0].error.to_string().starts_with("`3.0E+01` is no number of reads"));
     }
 
     #[test]

@@ -70,7 +70,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
                 <div class="challenge-host" ref={&layout.challenge_host}></div>
                 { settings(layout, page, others) }
                 <div class="drawer open strip" hidden={strip.is_none()}>{ for strip }</div>
-                <div id={Tab::Working.id()} class={layout.drawer_class(Tab::Working)}>
+                <div id={Tab::Working.id()} class={layout.tab_class(Tab::Working)}>
                     { in_tab(layout, Tab::Working, working(layout, page, shown)) }
                 </div>
                 <ContextProvider<RunStatus> context={status}>{ page.tabs.clone() }</ContextProvider<RunStatus>>
@@ -95,7 +95,7 @@ fn settings(layout: &LabLayout, page: &PageSlots, others: Vec<Html>) -> Html {
     });
 
     html! {
-        <fieldset class={classes!("more-controls", layout.drawer_class(Tab::Settings))} disabled={is_frozen}>
+        <fieldset class={classes!("more-controls", layout.tab_class(Tab::Settings))} disabled={is_frozen}>
             { in_tab(layout, Tab::Settings, content) }
         </fieldset>
     }

@@ -208,7 +208,7 @@ impl LabLayout {
     }
 
     /// Returns the classes of an element that only `tab` shows.
-    pub(crate) fn drawer_class(&self, tab: Tab) -> Classes {
+    pub(crate) fn tab_class(&self, tab: Tab) -> Classes {
         classes!("drawer", self.is_open(tab).then_some("open"))
     }
 
@@ -218,8 +218,8 @@ impl LabLayout {
         let share = self.editor.is_none().then(|| share_button(&run));
 
         let contents = |tab| self.sections_of(tab, &sections);
-        let drawers = [Tab::Settings, Tab::Run, Tab::Theory].map(|tab| {
-            html! { <div id={tab.id()} class={self.drawer_class(tab)}>{ contents(Some(tab)) }</div> }
+        let tab_panels = [Tab::Settings, Tab::Run, Tab::Theory].map(|tab| {
+            html! { <div id={tab.id()} class={self.tab_class(tab)}>{ contents(Some(tab)) }</div> }
         });
         let has_working = sections.iter().any(|section| section.tab == Some(Tab::Working));
 
@@ -232,8 +232,8 @@ impl LabLayout {
 
         html! {
             <div class="drawers" data-complete={self.renders_closed_tabs.then_some("")}>
-                { for drawers }
-                <div class={self.drawer_class(Tab::Working)} hidden={!has_working}>
+                { for tab_panels }
+                <div class={self.tab_class(Tab::Working)} hidden={!has_working}>
                     { contents(Some(Tab::Working)) }
                 </div>
                 <OpenTab room={self.room.clone()} tab={opened} />

@@ -63,7 +63,7 @@ pub trait LivePicture: SimConfig {
 
     /// Returns the labelled actions in a server's menu, which excludes crash and restart.
     fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
-        let is_slow = steps.iter().rev().find_map(|step| match step.deed {
+        let is_slow = steps.iter().rev().find_map(|step| match step.action {
             Action::Slow(slow, by) if slow == server => Some(by > Tick::ZERO),
             _ => None,
         });

@@ -99,7 +99,7 @@ pub fn use_live_run<C: LiveLab>(
 pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
     let scenario = config.scenario();
     let steps =
-        scenario.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.deed.clone()) });
+        scenario.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.action.clone()) });
     let changes = applied_changes(config).into_iter();
     let changes =
         changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });

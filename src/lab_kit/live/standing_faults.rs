@@ -14,18 +14,18 @@ pub fn standing_faults(steps: &[Step], at: Tick, n_servers: u8) -> Vec<Action> {
 
     for step in steps.iter().filter(|step| step.at <= at) {
         let is_known = step.unknown_replica(n_servers).is_none();
-        match &step.deed {
-            Action::Crash(server) if is_known && !wanted.is_up(*server) && !faults.contains(&step.deed) => {
-                faults.push(step.deed.clone());
+        match &step.action {
+            Action::Crash(server) if is_known && !wanted.is_up(*server) && !faults.contains(&step.action) => {
+                faults.push(step.action.clone());
             }
             Action::Partition(links) => add_cuts(&mut faults, links, &wanted, n_servers),
             Action::Slow(server, by) if is_known => {
                 faults.retain(|fault| !matches!(fault, Action::Slow(other, _) if other == server));
-                faults.extend((*by > Tick::ZERO).then(|| step.deed.clone()));
+                faults.extend((*by > Tick::ZERO).then(|| step.action.clone()));
             }
             Action::Skew(server, by) if is_known => {
                 faults.retain(|fault| !matches!(fault, Action::Skew(other, _) if other == server));
-                faults.extend((*by != 0).then(|| step.deed.clone()));
+                faults.extend((*by != 0).then(|| step.action.clone()));
             }
             _ => {}
         }

@@ -116,12 +116,12 @@ impl Replay {
         let verdicts = experiment.verdicts().iter().filter(|verdict| verdict.property == Property::NoAckedWriteLost);
         let lost = verdicts.flat_map(|verdict| &verdict.violations).filter_map(|violation| {
             let operation = &experiment.recording.operations()[violation.operations.first()?.0 as usize];
-            let Command::Write(value) = &operation.action else { return None };
+            let Command::Write(value) = &operation.command else { return None };
             let client = display_name(Endpoint::Client(operation.client));
             Some(format!(" {client}’s {value} was acknowledged, but is gone: a [lost write](term:lost-write)."))
         });
         let sentences: String = lost.collect();
-        let is_role_change = |event: &&Event| matches!(event.what, EventKind::Leads { .. } | EventKind::Follows { .. });
+        let is_role_change = |event: &&Event| matches!(event.kind, EventKind::Leads { .. } | EventKind::Follows { .. });
         let Some(at) = experiment.recording.events().iter().rfind(is_role_change).map(|event| event.at) else { return };
         let step = self.step_at(at);
         self.steps[step].caption += &sentences;
@@ -244,13 +244,13 @@ impl RealTrace {
     }
 
     /// Adds an event and returns its caption.
-    fn add_described(&mut self, at: Tick, what: EventKind) -> String {
-        self.add_event(at, what);
-        event_caption(self, &Event { at, what })
+    fn add_described(&mut self, at: Tick, kind: EventKind) -> String {
+        self.add_event(at, kind);
+        event_caption(self, &Event { at, kind })
     }
 
-    fn add_event(&mut self, at: Tick, what: EventKind) {
-        self.events.push(Event { at, what });
+    fn add_event(&mut self, at: Tick, kind: EventKind) {
+        self.events.push(Event { at, kind });
     }
 
     fn add_fault(&mut self, at: Tick, step: &str) -> String {
@@ -264,17 +264,17 @@ impl RealTrace {
     fn add_request(&mut self, at: Tick, real: &RealOperation) -> String {
         let id = OpId(self.operations.len() as u32);
         let key = parse_builtin("x");
-        let action = match real.value {
+        let command = match real.value {
             Some(value) if real.is_write => Command::Write(Value::Number(value)),
             _ => Command::Read,
         };
-        let label = action.describe(key);
+        let label = command.describe(key);
         self.operations.push(Operation {
             id,
             client: real.client,
             replica: real.server,
             key,
-            action,
+            command,
             invoked: at,
             received: Some(at + HOP),
             returned: None,
@@ -338,8 +338,8 @@ impl RealTrace {
     fn add_message(&mut self, from: Endpoint, to: Endpoint, sent: Tick, label: String) {
         let id = MessageId(self.messages.len() as u32);
         let due = sent + HOP;
-        let fate = DeliveryStatus::Delivered;
-        self.messages.push(MessageRecord { from, to, sent, due, ended: Some(due), fate, was_held: false });
+        let status = DeliveryStatus::Delivered;
+        self.messages.push(MessageRecord { from, to, sent, due, ended: Some(due), status, was_held: false });
         self.labels.push(label);
         self.add_event(sent, EventKind::Sent(id));
         self.add_event(due, EventKind::Delivered(id));
@@ -349,7 +349,7 @@ impl RealTrace {
     fn stored_value(&self, value: Option<i64>) -> Option<StoredValue> {
         let value = Value::Number(value?);
         let write =
-            self.operations.iter().find(|it| matches!(&it.action, Command::Write(written) if *written == value))?;
+            self.operations.iter().find(|it| matches!(&it.command, Command::Write(written) if *written == value))?;
         Some(StoredValue { key: write.key, value, write: write.id, about: String::new(), is_hint: false })
     }
 
@@ -357,9 +357,9 @@ impl RealTrace {
         let state = |server: u8| {
             let change = self.values.iter().rfind(|(from, changed, _)| *from <= at && *changed == server);
             let last_fault = self.faults.iter().rfind(|step| {
-                step.at <= at && matches!(step.deed, Action::Crash(it) | Action::Restart(it) if it == server)
+                step.at <= at && matches!(step.action, Action::Crash(it) | Action::Restart(it) if it == server)
             });
-            let is_up = last_fault.is_none_or(|step| step.deed != Action::Crash(server));
+            let is_up = last_fault.is_none_or(|step| step.action != Action::Crash(server));
             (self.stored_value(change.and_then(|(.., value)| *value)).into_iter().collect(), is_up)
         };
         (0..self.n_replicas()).map(state).collect()
@@ -381,7 +381,7 @@ impl Recording for RealTrace {
         &self.events
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
+    fn messages(&self) -> &[MessageRecord] {
         &self.messages
     }
 

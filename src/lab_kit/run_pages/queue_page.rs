@@ -27,7 +27,7 @@ pub const GUARANTEES: &str = "Guarantees";
 ///
 /// Near full load, a queue changes so slowly that the confidence interval of a short run is too narrow.
 pub fn untypical_run(mean: Mean, exact: Option<f64>) -> String {
-    let is_far = |exact: &f64| (exact - mean.value).abs() > mean.half.max(0.05 * exact);
+    let is_far = |exact: &f64| (exact - mean.value).abs() > mean.half_width.max(0.05 * exact);
     exact.filter(is_far).map_or_else(String::new, |exact| {
         format!(" This run is too short to be typical: the formula gives a mean of {}.", format::response_time(exact))
     })

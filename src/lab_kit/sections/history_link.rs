@@ -40,7 +40,7 @@ pub fn history_query(from: &str, operations: &[Operation], until: Tick) -> Optio
         let Operation { client, key, invoked, .. } = operation;
         let returned = operation.returned.filter(|returned| *returned <= until);
         let outcome = if returned.is_some() { &operation.outcome } else { &Outcome::Pending };
-        let text = match (&operation.action, outcome) {
+        let text = match (&operation.command, outcome) {
             (Command::Read, Outcome::Done(seen)) => format!("R({key}){}", read_word(seen)?),
             (Command::Read, _) | (Command::Write(_), Outcome::Refused { .. }) => continue,
             (Command::Write(value), _) => {

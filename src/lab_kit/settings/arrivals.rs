@@ -23,8 +23,8 @@ pub struct Arrivals {
 
 impl Arrivals {
     /// Returns the nearest rate per second that gives this utilisation.
-    pub fn for_utilisation(busy_percent: u16, servers: u32, work: Tick) -> Arrivals {
-        let all = u64::from(busy_percent) * u64::from(servers) * Tick::SECOND.0;
+    pub fn for_utilisation(utilisation_percent: u16, servers: u32, work: Tick) -> Arrivals {
+        let all = u64::from(utilisation_percent) * u64::from(servers) * Tick::SECOND.0;
         let hundredths = u32::try_from((all + work.0 / 2) / work.0.max(1)).unwrap_or(u32::MAX);
         Arrivals { hundredths: hundredths.clamp(RANGE_HUNDREDTHS[0], RANGE_HUNDREDTHS[1]), is_per_minute: false }
     }

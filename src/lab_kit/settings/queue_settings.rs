@@ -21,14 +21,17 @@ pub trait QueueConfig: Config {
     const WORK: Lens<Self, ServiceTimeDist>;
 }
 
-const DISTRIBUTIONS: Choices<ServiceTimeDist> =
-    &[("even", ServiceTimeDist::Even), ("random", ServiceTimeDist::Random), ("uneven", ServiceTimeDist::Uneven)];
+const DISTRIBUTIONS: Choices<ServiceTimeDist> = &[
+    ("even", ServiceTimeDist::Deterministic),
+    ("random", ServiceTimeDist::Exponential),
+    ("uneven", ServiceTimeDist::Hyperexponential),
+];
 
 fn distribution_name(work: ServiceTimeDist) -> &'static str {
     match work {
-        ServiceTimeDist::Even => "Constant",
-        ServiceTimeDist::Random => "Random (exponential)",
-        ServiceTimeDist::Uneven => "Highly variable: a few very slow requests",
+        ServiceTimeDist::Deterministic => "Constant",
+        ServiceTimeDist::Exponential => "Random (exponential)",
+        ServiceTimeDist::Hyperexponential => "Highly variable: a few very slow requests",
     }
 }
 
@@ -65,11 +68,12 @@ pub const fn service_time_input<C: QueueConfig>() -> SentencePart<C> {
     SentencePart::Duration { key: "s", range_ms: SERVICE_TIME_RANGE_MS, lens: C::SERVICE }
 }
 
-/// Computes the utilisation and headroom of `servers` with `workers` each, if a request takes `work`.
-pub fn utilisation(arrivals: Option<Arrivals>, servers: u32, workers: u32, work: Tick) -> DerivedMetrics {
+/// Computes the utilisation and headroom of `servers` with `workers` each, if a request takes `service_time`.
+pub fn utilisation(arrivals: Option<Arrivals>, servers: u32, workers: u32, service_time: Tick) -> DerivedMetrics {
     // Both depend only on the work that arrives in a second, and a `Service` takes only whole requests.
-    let work = arrivals.map_or(Tick::ZERO, |arrivals| arrivals.rate().work_per_second(work));
-    let service = Service { load: 1, servers, work, timeout: work, tries: 1, hits_percent: 0, database: 1 };
+    let service_time = arrivals.map_or(Tick::ZERO, |arrivals| arrivals.rate().work_per_second(service_time));
+    let service =
+        Service { load: 1, servers, service_time, timeout: service_time, tries: 1, hits_percent: 0, database: 1 };
     let fleet = Fleet { workers, ..Fleet::new(service) };
     let headline = format!("Utilisation is {}.", utilisation_percent(&fleet));
     DerivedMetrics { headline, is_bad: !fleet.is_stable(), detail: headroom(&fleet) }

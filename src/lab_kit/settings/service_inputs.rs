@@ -80,7 +80,7 @@ pub struct DerivedMetrics {
 
 /// Formats the utilisation, rounded up. Servers that keep up never show 100 %.
 pub fn utilisation_percent(fleet: &Fleet) -> String {
-    match fleet.pooled().busy_percent() {
+    match fleet.pooled().utilisation_percent() {
         100 if fleet.is_stable() => "over 99\u{a0}%".to_owned(),
         percent => format!("{}\u{a0}%", format_thousands(percent)),
     }

@@ -115,7 +115,7 @@ pub struct Causality {
 impl Causality {
     /// Computes the relation from the trace's messages.
     pub fn from_trace<P: CausalProtocol>(trace: &Trace<P>) -> Causality {
-        let is_write = |operation: &&Operation| operation.action.is_write();
+        let is_write = |operation: &&Operation| operation.command.is_write();
         let writes: Vec<&Operation> = trace.operations.iter().filter(is_write).take(WRITES_MAX).collect();
         Causality { writes: writes.iter().map(|write| write.id).collect(), pasts: causal_pasts(trace, &writes) }
     }
@@ -209,20 +209,20 @@ fn served(stored: &[StoredValue], key: ShortStr) -> Vec<(OpId, &Value)> {
 fn causal_pasts<P: CausalProtocol>(trace: &Trace<P>, writes: &[&Operation]) -> Vec<WriteSet> {
     let index_of = |op: OpId| writes.iter().position(|write| write.id == op);
     let mut replica_pasts: Vec<WriteSet> = vec![0; trace.n_replicas.into()];
-    let mut message_pasts: Vec<WriteSet> = vec![0; trace.journeys.len()];
+    let mut message_pasts: Vec<WriteSet> = vec![0; trace.messages.len()];
     let mut pasts: Vec<WriteSet> = vec![0; writes.len()];
 
     for event in &trace.events {
-        let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
-        let is_sent = matches!(event.what, EventKind::Sent(_));
+        let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.kind else { continue };
+        let is_sent = matches!(event.kind, EventKind::Sent(_));
         let message_index = message.0 as usize;
-        let record = &trace.journeys[message_index];
+        let record = &trace.messages[message_index];
         let Endpoint::Replica(replica) = (if is_sent { record.from } else { record.to }) else { continue };
         let replica_past = &mut replica_pasts[usize::from(replica)];
 
         let original = original(trace, message_index);
         let is_duplicate = message_index != original;
-        match &trace.parcels[original] {
+        match &trace.payloads[original] {
             Payload::Request(request) if !is_sent => {
                 let Some(index) = index_of(request.op) else { continue };
                 *replica_past |= 1 << index | client_past(index, writes, &pasts);
@@ -252,7 +252,7 @@ fn writes_to(key: ShortStr, writes: &[&Operation]) -> WriteSet {
 /// Returns the other read-modify-writes that changed the same version as `write`. None of them builds on another,
 /// even if they share a coordinator.
 fn rivals(write: &Operation, writes: &[&Operation]) -> WriteSet {
-    let modifies = |it: &Operation| it.outcome.is_done() && !matches!(it.action, Command::Write(_));
+    let modifies = |it: &Operation| it.outcome.is_done() && !matches!(it.command, Command::Write(_));
     let is_rival = |other: &Operation| {
         other.id != write.id && other.key == write.key && modifies(other) && other.outcome == write.outcome
     };
@@ -263,7 +263,7 @@ fn rivals(write: &Operation, writes: &[&Operation]) -> WriteSet {
 /// Returns the writes that a write's client had already seen, together with their causal pasts.
 fn client_past(write: usize, writes: &[&Operation], pasts: &[WriteSet]) -> WriteSet {
     let after = &writes[write].after;
-    let is_overwrite = matches!(writes[write].action, Command::Write(_));
+    let is_overwrite = matches!(writes[write].command, Command::Write(_));
     let is_seen = |(_, other): &(usize, &&Operation)| is_overwrite && after.contains(&other.id);
     let seen = writes.iter().enumerate().filter(is_seen);
     seen.fold(0, |bits, (at, _)| bits | 1 << at | pasts[at])
@@ -271,7 +271,7 @@ fn client_past(write: usize, writes: &[&Operation], pasts: &[WriteSet]) -> Write
 
 /// Returns the index of the original message, following duplicates.
 fn original<P: Protocol>(trace: &Trace<P>, mut at: usize) -> usize {
-    while let Payload::Copy(source) = &trace.parcels[at] {
+    while let Payload::Copy(source) = &trace.payloads[at] {
         at = source.0 as usize;
     }
     at

@@ -116,7 +116,7 @@ impl FiniteRun {
     /// Wraps a system for a lab that draws `model` itself, without the cluster renderer or the history chart.
     pub fn with_own_renderer(system: System, model: LiveViewModel, caption: Caption) -> FiniteRun {
         let steps = system.index.steps_until(NEVER);
-        let actions = steps.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.deed.clone()) });
+        let actions = steps.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.action.clone()) });
         let actions = Rc::new(actions.collect());
         let systems = Rc::new(vec![system]);
         let indexes = trace_indexes(&systems);
@@ -254,7 +254,7 @@ fn merge_sets(values: &mut Vec<StoredValue>) {
 
 /// Returns whether `write` added an item to a set, and has been lost by `at`.
 fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
-    matches!(facts.operation(write).action, Command::Add(_)) && facts.loss_of(write).is_some_and(|loss| loss.at <= at)
+    matches!(facts.operation(write).command, Command::Add(_)) && facts.loss_of(write).is_some_and(|loss| loss.at <= at)
 }
 
 /// Prepares a system's finished run for the picture: what its servers hold at each time, and its anomalies.

@@ -97,12 +97,12 @@ impl Experiment {
 
         // A client that adds is not shown the value that it added to, so it sees no stale read.
         let is_blind =
-            matches!(operation.action, Command::Add(_) | Command::Increment(_)) && operation.outcome.is_answer();
+            matches!(operation.command, Command::Add(_) | Command::Increment(_)) && operation.outcome.is_answer();
         if is_blind && !is_loss {
             return None;
         }
 
-        let is_lost_write = is_loss && matches!(operation.action, Command::Write(_));
+        let is_lost_write = is_loss && matches!(operation.command, Command::Write(_));
         let visible_at = if is_lost_write { operation.returned.unwrap_or(violation.at) } else { violation.at };
         Some((op, visible_at))
     }

@@ -92,8 +92,8 @@ impl<C: SimConfig> SimPage<C> {
         let n_systems = self.systems().len();
         let shared = move |selected: Selection| match selected {
             Selection::Message(message) if n_systems > 1 => {
-                let journey = index.recording().journeys().get(message.0 as usize)?;
-                Some(Selection::Link(journey.from, journey.to))
+                let record = index.recording().messages().get(message.0 as usize)?;
+                Some(Selection::Link(record.from, record.to))
             }
             other => Some(other),
         };

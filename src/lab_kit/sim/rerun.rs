@@ -24,13 +24,13 @@ impl<C: SimConfig> Rerun for C {
     fn faults(&self, names: Names) -> Vec<Fault> {
         let steps = &self.scenario().steps;
         let owner = if self.is_live() { "your" } else { "the" };
-        let faults: Vec<&Step> = steps.iter().filter(|step| is_fault(&step.deed)).collect();
-        let n_cuts = faults.iter().filter(|step| matches!(step.deed, Action::Partition(_))).count();
+        let faults: Vec<&Step> = steps.iter().filter(|step| is_fault(&step.action)).collect();
+        let n_cuts = faults.iter().filter(|step| matches!(step.action, Action::Partition(_))).count();
         let naming = Naming { names, owner, n_servers: self.n_replicas(), has_several_cuts: n_cuts > 1 };
         let fault = |step: &&Step| {
-            let name = naming.name(&step.deed);
-            let namesakes = || faults.iter().filter(|other| naming.name(&other.deed) == name);
-            let name = match step.deed {
+            let name = naming.name(&step.action);
+            let namesakes = || faults.iter().filter(|other| naming.name(&other.action) == name);
+            let name = match step.action {
                 // Several messages can be held at one time.
                 Action::Hold(HoldTarget::Message(id)) | Action::Drop(id) | Action::Duplicate(id)
                     if namesakes().filter(|other| other.at == step.at).count() > 1 =>
@@ -47,7 +47,7 @@ impl<C: SimConfig> Rerun for C {
 
     fn without_fault(&self, index: usize) -> C {
         let steps = &self.scenario().steps;
-        let positions: Vec<usize> = (0..steps.len()).filter(|position| is_fault(&steps[*position].deed)).collect();
+        let positions: Vec<usize> = (0..steps.len()).filter(|position| is_fault(&steps[*position].action)).collect();
         if let Some(position) = positions.get(index) {
             return edited(self, |scenario| scenario.steps = without_fault(steps, *position));
         }
@@ -57,7 +57,7 @@ impl<C: SimConfig> Rerun for C {
     }
 
     fn without_faults(&self) -> C {
-        let config = edited(self, |scenario| scenario.steps.retain(|step| matches!(step.deed, Action::Ask(_))));
+        let config = edited(self, |scenario| scenario.steps.retain(|step| matches!(step.action, Action::Request(_))));
         network_faults(self).fold(config, |config, (key, _)| config.with_setting(key, "0").unwrap_or(config))
     }
 
@@ -71,7 +71,7 @@ impl<C: SimConfig> Rerun for C {
     }
 
     fn without_requests_after(&self, at: Tick) -> C {
-        let is_request = |step: &Step| matches!(step.deed, Action::Ask(_));
+        let is_request = |step: &Step| matches!(step.action, Action::Request(_));
         edited(self, |scenario| {
             scenario.steps.retain(|step| !is_request(step) || step.at <= at);
             let repeats = scenario.steps.iter_mut().filter(|step| is_request(step)).flat_map(|step| &mut step.repeat);
@@ -145,7 +145,7 @@ impl Naming {
         let of = |server: &u8, noun: &str| format!("{}’s {noun}", self.names.server(*server));
         match fault {
             Action::Crash(server) => of(server, "crash"),
-            Action::Stand(server) => of(server, "early election"),
+            Action::ElectionTimeout(server) => of(server, "early election"),
             Action::Slow(server, _) => of(server, "slowness"),
             Action::Skew(server, _) => of(server, "clock skew"),
             Action::Partition(_) if FaultState::after([fault]).is_partitioned(self.n_servers) => {

@@ -175,6 +175,6 @@ impl<C: SimConfig> SettingValue<C> for PlayheadValue {
 
 /// Returns the last tick before the first partition heals.
 pub fn before_healing(steps: &[Step]) -> Option<Tick> {
-    let is_healing = |step: &&Step| matches!(step.deed, Action::Heal(_)) && step.at > Tick::ZERO;
+    let is_healing = |step: &&Step| matches!(step.action, Action::Heal(_)) && step.at > Tick::ZERO;
     steps.iter().find(is_healing).map(|step| Tick(step.at.0 - 1))
 }

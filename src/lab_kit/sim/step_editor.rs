@@ -26,9 +26,9 @@ pub type OnSteps = Callback<(Vec<Step>, bool)>;
 /// # Errors
 /// Fails if there would be too many steps, or if `at` exceeds the latest allowed time.
 pub fn fork(steps: &[Step], at: Tick, action: Action) -> Result<Vec<Step>, StepError> {
-    let is_request = |action: &Action| matches!(action, Action::Ask(_));
+    let is_request = |action: &Action| matches!(action, Action::Request(_));
     let adds_fault = !is_request(&action);
-    let stays = |step: &&Step| is_request(&step.deed) || (!adds_fault && !names_message(&step.deed));
+    let stays = |step: &&Step| is_request(&step.action) || (!adds_fault && !names_message(&step.action));
     if at > AT_MAX {
         return Err(StepError::Limit(ms(at)));
     }

@@ -134,13 +134,13 @@ pub fn caveats(experiment: &Experiment, name: fn(&Operation) -> String) -> Vec<(
 /// Returns whether a merge can bring back an item that a write has left out of a set.
 pub fn may_undo_removals(experiment: &Experiment) -> bool {
     experiment.merges
-        && experiment.recording.operations().iter().any(|it| matches!(it.action, Command::Write(Value::Set(_))))
+        && experiment.recording.operations().iter().any(|it| matches!(it.command, Command::Write(Value::Set(_))))
 }
 
 /// Returns whether one of `others` has overwritten `write`, knowing of it.
 fn is_replaced(write: OpId, others: &[OpId], operations: &[Operation]) -> bool {
     let mut others = others.iter().filter_map(|other| operations.get(other.0 as usize));
-    others.any(|other| matches!(other.action, Command::Write(_)) && other.after.contains(&write))
+    others.any(|other| matches!(other.command, Command::Write(_)) && other.after.contains(&write))
 }
 
 const UNREACHABLE_NOTE: &str = "Only servers that are down have it, and the others can’t take over.";
@@ -303,7 +303,7 @@ pub fn goal_converged(statement: &str, wanted: &str, stats: &ClientStats) -> Con
 /// Names a request within a sentence on the page: `Ana’s “write x=2”`. Reports use ids instead.
 pub fn named_request(operation: &Operation) -> String {
     let client = Names::LETTERS.name(Endpoint::Client(operation.client));
-    format!("{client}’s “{}”", operation.action.describe(operation.key))
+    format!("{client}’s “{}”", operation.command.describe(operation.key))
 }
 
 /// Describes a conflict and its resolution, for a report.
@@ -332,7 +332,7 @@ pub fn conflict_with(conflict: &Conflict, operations: &[Operation], name: fn(&Op
 
 /// Describes two writes kept as siblings. If both update a counter, each lacks the other's update.
 fn siblings(both: &[OpId; 2], operations: &[Operation]) -> String {
-    let is_count = |it: &Operation| matches!(it.action, Command::Increment(_) | Command::Withdraw(_));
+    let is_count = |it: &Operation| matches!(it.command, Command::Increment(_) | Command::Withdraw(_));
     if both.iter().all(|id| operations.get(id.0 as usize).is_some_and(is_count)) {
         "both are kept as siblings, and each lacks what the other counted".to_owned()
     } else {
@@ -349,7 +349,7 @@ pub fn client_result(stats: &ClientStats, operation: &Operation) -> (&'static st
         None => String::new(),
     };
     let answer = match &operation.outcome {
-        Outcome::Done(seen) if operation.action == Command::Read => values(seen, stats.experiment.merges),
+        Outcome::Done(seen) if operation.command == Command::Read => values(seen, stats.experiment.merges),
         Outcome::Done(_) => "done".to_owned(),
         Outcome::Declined(seen) => format!("declined: there is {}", values(seen, stats.experiment.merges)),
         Outcome::Refused { .. } => return ("refused", format!("✗ refused{after}")),

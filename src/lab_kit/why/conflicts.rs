@@ -36,7 +36,7 @@ pub fn remedies(case: &Case, key: &'static str, can_merge: bool) -> Vec<Remedy> 
     let is_by_timestamp = matches!(case.replacement(), Some(Replacement::Timestamp { .. }));
     // Siblings of a sum can be equal, and then hide that both have counted.
     let is_sum = |action: &Command| matches!(action, Command::Increment(_) | Command::Withdraw(_));
-    let has_sums = case.moments.iter().any(|moment| is_sum(&case.facts.operation(moment.op).action));
+    let has_sums = case.moments.iter().any(|moment| is_sum(&case.facts.operation(moment.op).command));
 
     let siblings = Remedy::new(key, "siblings", "Keep siblings", SIBLINGS)
         .meaning("A read returns every conflicting value")
@@ -61,7 +61,7 @@ pub fn last_write_wins(key: &'static str) -> Remedy {
 /// Returns the theorem by which a way to resolve conflicts rules a case out. None of them covers a crash.
 pub fn theorem(case: &Case, conflicts: Conflicts) -> Option<String> {
     let is_lost_in_conflict = case.anomaly.kind == AnomalyKind::LostWrite && case.has_conflict();
-    let mut writes = case.facts.operations().iter().map(|it| &it.action).filter(|action| action.is_write());
+    let mut writes = case.facts.operations().iter().map(|it| &it.command).filter(|action| action.is_write());
     let is_of_set = |action: &Command| matches!(action, Command::Add(_) | Command::Write(Value::Set(_)));
 
     let theorem = match conflicts {

@@ -80,7 +80,7 @@ impl Case<'_> {
 
     /// Returns whether the run adds items to a set, whose versions can be merged.
     pub fn adds_items(&self) -> bool {
-        self.facts.operations().iter().any(|operation| matches!(operation.action, Command::Add(_)))
+        self.facts.operations().iter().any(|operation| matches!(operation.command, Command::Add(_)))
     }
 }
 
@@ -99,7 +99,7 @@ pub struct Remedy {
     /// What the change does in general. It is shown unless a theorem applies, so it must hold whatever the result.
     pub principle: &'static str,
     /// What its theorem promises, without a full stop, if that is less than the absence of the anomaly.
-    pub promise: Option<&'static str>,
+    pub guarantee: Option<&'static str>,
 }
 
 impl Remedy {

@@ -71,7 +71,7 @@ mod tests {
 
     fn noticed(moves_ms: &[u64]) -> Vec<(AnomalyKind, bool)> {
         let cluster = Leaderless::new(3, 1, 1);
-        let setup = Setup { patience: Tick(50_000), ..Setup::from_steps(&cluster, STEPS).unwrap() };
+        let setup = Setup { client_timeout: Tick(50_000), ..Setup::from_steps(&cluster, STEPS).unwrap() };
         let facts = RunFacts::from_scenario(&cluster, &setup);
         let moves: Vec<Tick> = moves_ms.iter().map(|ms| Tick(ms * 1_000)).collect();
         notices(&[facts.anomalies()], &moves).iter().map(|notice| (notice.anomaly.kind, notice.pauses)).collect()

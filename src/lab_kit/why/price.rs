@@ -46,7 +46,7 @@ fn lasting(wording: &Wording, anomalies: &[&Anomaly]) -> Option<String> {
 
     let (obstacle, repaired_at) = obstacle(facts, anomalies[0])?;
     let is_alike =
-        |other: &Operation| other.client == first.client && other.action.is_write() == first.action.is_write();
+        |other: &Operation| other.client == first.client && other.command.is_write() == first.command.is_write();
     let has_ended = |other: &Operation| other.returned.is_some_and(|at| at <= repaired_at);
     let later = &facts.operations()[first.id.0 as usize..];
     let requests: Vec<&Operation> = later.iter().filter(|other| is_alike(other) && has_ended(other)).collect();

@@ -119,7 +119,7 @@ fn moment(InquiryStep { moment, sentence, .. }: &InquiryStep, names: Names) -> M
 
 fn value(facts: &RunFacts, anomaly: &Anomaly, is_live: bool) -> Option<Value> {
     let operation = facts.operation(anomaly.op);
-    match &operation.action {
+    match &operation.command {
         Command::Write(value) => Some(value.clone()),
         Command::Add(item) => Some(Value::Word(*item)),
         Command::Withdraw(amount) | Command::Increment(amount) => Some(Value::Number((*amount).into())),

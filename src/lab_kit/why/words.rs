@@ -39,10 +39,12 @@ impl Lesson {
         let verdict = outcome.verdict;
         let result = match verdict {
             Verdict::NotEnough => "It still happens".to_owned(),
-            Verdict::Luck { recurs, .. } => format!("It comes back in {recurs} of {N_TIMINGS} other timings"),
+            Verdict::TimingDependent { recurs, .. } => {
+                format!("It comes back in {recurs} of {N_TIMINGS} other timings")
+            }
             // In a script, a fault is judged by the one request. Others may still go wrong without it.
             _ if change.candidate == Candidate::Removal && !reruns.runs.is_live() => "It does not happen".to_owned(),
-            Verdict::Guaranteed => change.remedy.promise.unwrap_or(&reruns.absence).to_owned(),
+            Verdict::Guaranteed => change.remedy.guarantee.unwrap_or(&reruns.absence).to_owned(),
             _ => reruns.absence.clone(),
         };
         let theorem = change.theorem.clone().filter(|_| verdict == Verdict::Guaranteed);
@@ -78,7 +80,7 @@ impl Lesson {
             Verdict::Held => {
                 Some(format!("{}, in this run and in {N_TIMINGS} other timings. That is no proof.", self.result))
             }
-            Verdict::Luck { .. } => Some(format!("{}. You are watching one of them.", self.result)),
+            Verdict::TimingDependent { .. } => Some(format!("{}. You are watching one of them.", self.result)),
             _ => Some(format!("{}.", self.result)),
         }
     }
@@ -96,7 +98,7 @@ pub fn verdict(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Guaranteed => "Guaranteed",
         Verdict::Held => "Works here",
-        Verdict::Luck { .. } => "Only by luck",
+        Verdict::TimingDependent { .. } => "Only by luck",
         _ => "Not enough",
     }
 }

@@ -110,15 +110,15 @@ fn paged(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics, fr
 
 /// Counts the failures in the long window of the fastest paging rule that is firing at `at`.
 fn n_failed_in_window(outcome: &AlertOutcome, at: Tick) -> u64 {
-    let is_firing = |rings: &[[Tick; 2]]| rings.iter().any(|[from, until]| (*from..=*until).contains(&at));
-    let firing = RULES.iter().zip(&outcome.rings).find(|(rule, rings)| rule.is_page && is_firing(rings));
+    let is_firing = |intervals: &[[Tick; 2]]| intervals.iter().any(|[from, until]| (*from..=*until).contains(&at));
+    let firing = RULES.iter().zip(&outcome.firing).find(|(rule, intervals)| rule.is_page && is_firing(intervals));
     firing.map_or_else(|| outcome.counts.n_failed(at), |(rule, _)| outcome.counts.within(at, rule.long)[0])
 }
 
 /// Names the window that kept the alert firing until `at`, after a sentence that introduces its rule if several fired.
 fn last_window(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> (String, String) {
-    let fired = || RULES.iter().zip(&outcome.rings).filter(|(rule, rings)| rule.is_page && !rings.is_empty());
-    let last = fired().rfind(|(_, rings)| rings.iter().any(|[from, until]| *from < at && at <= *until));
+    let fired = || RULES.iter().zip(&outcome.firing).filter(|(rule, intervals)| rule.is_page && !intervals.is_empty());
+    let last = fired().rfind(|(_, intervals)| intervals.iter().any(|[from, until]| *from < at && at <= *until));
     let Some((rule, _)) = last else { return (String::new(), "its window".to_owned()) };
 
     let (kind, length) = if settings.has_short { ("short window", rule.short) } else { ("window", rule.long) };
@@ -140,7 +140,7 @@ fn is_constant(settings: &Settings) -> bool {
 
 /// States the burn rate that the rules see at `at`. If the error rate varies, that is a window's mean.
 fn explain_burn(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> String {
-    let is_paging = |nth: &usize| RULES[*nth].is_page && outcome.rings[*nth].iter().any(|[from, _]| *from == at);
+    let is_paging = |nth: &usize| RULES[*nth].is_page && outcome.firing[*nth].iter().any(|[from, _]| *from == at);
     let rule = (0..RULES.len()).find(is_paging).map(|nth| &RULES[nth]).or(charted_rule(settings, outcome));
 
     let (subject, ppm) = match rule {

@@ -97,7 +97,7 @@ pub fn trace_index(settings: &Settings, outcome: &AlertOutcome) -> Rc<TraceIndex
     for segment in settings.curve.iter().filter(|segment| segment.from <= end) {
         stops.push((segment.from, strings::error_rate_changed(segment.failing_ppm)));
     }
-    for (rule, firings) in RULES.iter().zip(&outcome.rings) {
+    for (rule, firings) in RULES.iter().zip(&outcome.firing) {
         for [from, until] in firings {
             stops.push((*from, strings::alert_fired(rule)));
             stops.extend((*until < end).then(|| (*until, strings::alert_resolved(rule))));

@@ -315,7 +315,7 @@ const NOT_YET: &str = "not within the run";
 
 /// Returns a row for each enabled rule: its name, its simulated detection time and its closed-form detection time.
 pub fn by_rule(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetrics) -> Vec<[String; 3]> {
-    let enabled = ALL.iter().zip(&outcome.rings).zip(settings.has_rule).filter(|(_, is_enabled)| *is_enabled);
+    let enabled = ALL.iter().zip(&outcome.firing).zip(settings.has_rule).filter(|(_, is_enabled)| *is_enabled);
     enabled.map(|((rule, firings), _)| rule_row(settings, metrics, rule, firings)).collect()
 }
 
@@ -350,7 +350,7 @@ pub const FALSE_ALERTS_JOB: crate::platform::jobs::ProgressStrings = crate::plat
 /// Formats the mean number of pages per month. With no pages at all, gives the upper bound 3/n (the rule of three).
 pub fn pages_per_month(months: &[u32]) -> String {
     match Mean::from_samples(months.iter().map(|n| f64::from(*n))) {
-        Some(mean) if mean.value > 0.0 => format!("{} ± {}", fixed(mean.value, 1), fixed(mean.half, 1)),
+        Some(mean) if mean.value > 0.0 => format!("{} ± {}", fixed(mean.value, 1), fixed(mean.half_width, 1)),
         _ => format!("0 (at most {})", fixed(3.0 / months.len().max(1) as f64, 2)),
     }
 }

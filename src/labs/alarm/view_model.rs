@@ -74,7 +74,7 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
     let spent = outcome.counts.n_failed(at) * 1_000_000_000 / settings.budget_millionths().max(1);
     let left_permille = 1_000 - spent.min(1_000) as u32;
     let rules = rule_statuses(settings, outcome, at);
-    let paging_rules = RULES.iter().zip(&outcome.rings).filter(|(rule, _)| rule.is_page);
+    let paging_rules = RULES.iter().zip(&outcome.firing).filter(|(rule, _)| rule.is_page);
     let is_paged = paging_rules.into_iter().any(|(_, firings)| is_on(firings));
 
     let failing_ppm = settings.failing_ppm(at);
@@ -82,7 +82,7 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
     let (mood, speech) = match (is_paged, is_bad) {
         (true, true) => (Expression::Bad, ["Paged!", ""]),
         (true, false) => (Expression::Bad, ["Paged!", "But it’s over"]),
-        (false, _) if is_on(&outcome.rings[2]) => (Expression::Calm, ["Zzz …", "Ticket opened"]),
+        (false, _) if is_on(&outcome.firing[2]) => (Expression::Calm, ["Zzz …", "Ticket opened"]),
         (false, _) => (Expression::Calm, ["Zzz …", ""]),
     };
     let answer = match failing_ppm {
@@ -148,7 +148,7 @@ pub fn curves(settings: &Settings, outcome: &AlertOutcome, metrics: &AlertMetric
         area: format!("{errors}V{bottom}H{left}z"),
         errors,
         pages: metrics.pages.iter().map(|span| bar(span, pages_y)).collect(),
-        tickets: outcome.rings[2].iter().map(|span| bar(span, tickets_y)).collect(),
+        tickets: outcome.firing[2].iter().map(|span| bar(span, tickets_y)).collect(),
         levels: [1_000_000, 100_000, 10_000, 1_000].map(|ppm| (exact_percent(ppm), y(ppm))).into(),
         times: time_ticks(settings, layout),
         allowed_y: y(settings.allowed_ppm),

@@ -28,7 +28,7 @@ pub struct RuleStatus {
 /// Returns the rule whose windows the chart shows: the first to fire, or else the fastest enabled one.
 pub fn charted_rule(settings: &Settings, outcome: &AlertOutcome) -> Option<&'static AlertRule> {
     let enabled = (0..RULES.len()).filter(|nth| settings.has_rule[*nth]);
-    let first_firing = |nth: &usize| outcome.rings[*nth].first().map_or(u64::MAX, |[from, _]| from.0);
+    let first_firing = |nth: &usize| outcome.firing[*nth].first().map_or(u64::MAX, |[from, _]| from.0);
     enabled.min_by_key(first_firing).map(|nth| &RULES[nth])
 }
 
@@ -52,7 +52,7 @@ fn rule_status(settings: &Settings, outcome: &AlertOutcome, nth: usize, at: Tick
     // Rounding must not reach the rule's limit before the errors do.
     let used_permille = if rounded == limit { floor } else { rounded };
 
-    let is_firing = outcome.rings[nth].iter().any(|[from, until]| (*from..*until).contains(&at));
+    let is_firing = outcome.firing[nth].iter().any(|[from, until]| (*from..*until).contains(&at));
     let is_over = |window| mean_ppm(outcome, at, window) > threshold_ppm(settings, rule);
     let held_back = if is_firing || !is_over(rule.long) {
         None

@@ -608,7 +608,7 @@ pub fn year_tally(system: Option<&OutageTimeline>) -> String {
         return "One simulated year: no outages".to_owned();
     }
     let outages = pluralise(system.n_outages as usize, "outage").replace(' ', "\u{a0}");
-    let omitted = if system.n_not_kept() > 0 { ", too many to draw" } else { "" };
+    let omitted = if system.n_omitted() > 0 { ", too many to draw" } else { "" };
     format!("One simulated year: [{outages}](term:downtime){omitted}")
 }
 

@@ -1,6 +1,8 @@
 //! The caption of the load-balancing lab: how the chosen algorithm behaves under these settings, and its result.
 
-use faultline_model::queueing::BalancingPolicy::{Client, Fewest, Quickest, Random, Turns, TwoChoices, Weighted};
+use faultline_model::queueing::BalancingPolicy::{
+    LeastConnections, LeastResponseTime, Random, RoundRobin, Sticky, TwoChoices, Weighted,
+};
 use faultline_model::queueing::{BalancingPolicy, Workload};
 use faultline_model::tick::Tick;
 
@@ -17,7 +19,7 @@ const LIGHT_LOAD_PERMILLE: u64 = 300;
 /// Explains a policy's result.
 pub fn caption(result: &PolicyResult) -> String {
     // The formula for two choices is only a limit.
-    let has_exact_formula = result.setup.rule != TwoChoices && result.is_stable();
+    let has_exact_formula = result.setup.policy != TwoChoices && result.is_stable();
     let exact = if has_exact_formula { result.closed_form_mean() } else { None };
     let outcome = strings::outcome(result) + &untypical_run(result.mean, exact);
     let cause = health_cause(result).unwrap_or_else(|| cause(&result.workload()));
@@ -44,21 +46,21 @@ fn health_cause(result: &PolicyResult) -> Option<&'static str> {
 /// Explains how a policy treats a server that fails every request at once, if the policy has such a sentence.
 fn failing_server_cause(policy: BalancingPolicy) -> Option<&'static str> {
     match policy {
-        Random | Turns | Weighted => {
+        Random | RoundRobin | Weighted => {
             Some("This algorithm ignores the servers’ state, so the failing server still gets its share.")
         }
-        Quickest => Some("Server 1 fails instantly, so it seems to have the best response time."),
-        TwoChoices | Fewest => {
+        LeastResponseTime => Some("Server 1 fails instantly, so it seems to have the best response time."),
+        TwoChoices | LeastConnections => {
             Some("Server 1 returns errors so fast that it often looks the least loaded, and attracts extra requests.")
         }
-        Client => None,
+        Sticky => None,
     }
 }
 
 fn cause(workload: &Workload) -> &'static str {
     let setup = &workload.setup;
     if setup.is_failing {
-        return failing_server_cause(setup.rule).unwrap_or_else(|| policy_cause(workload));
+        return failing_server_cause(setup.policy).unwrap_or_else(|| policy_cause(workload));
     }
     if workload.busy_permille() >= 1_000 {
         return "The load uses up the total capacity, so no algorithm can keep up.";
@@ -69,20 +71,22 @@ fn cause(workload: &Workload) -> &'static str {
 /// Says what about the balancing algorithm explains the queues under this workload.
 fn policy_cause(workload: &Workload) -> &'static str {
     let setup = &workload.setup;
-    let refresh_interval_ns = setup.news.0 * 1_000;
+    let refresh_interval_ns = setup.staleness.0 * 1_000;
     let is_herding = refresh_interval_ns >= HERD_MIN * workload.gap_ns();
     let has_slow_server = setup.slowness > 1;
-    let is_stale = setup.news > Tick::ZERO;
+    let is_stale = setup.staleness > Tick::ZERO;
 
-    match setup.rule {
-        Random | Turns if has_slow_server => {
+    match setup.policy {
+        Random | RoundRobin if has_slow_server => {
             "This algorithm ignores load, so the slow server gets as much as the others."
         }
         Random if workload.busy_permille() < LIGHT_LOAD_PERMILLE => {
             "Random assignment ignores load, but most servers are idle, so few requests wait."
         }
         Random => "Random assignment ignores load, so a request can join a long queue while another is short.",
-        Turns => "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is.",
+        RoundRobin => {
+            "[Round robin](term:round-robin) spaces the requests evenly, but it ignores how long each queue is."
+        }
         Weighted if has_slow_server && setup.n_servers > 1 => {
             "Only one of server 1’s slots is slow, so its low weight wastes capacity."
         }
@@ -90,7 +94,7 @@ fn policy_cause(workload: &Workload) -> &'static str {
             "Weighted round robin gives the slow server fewer turns, in line with its speed."
         }
         Weighted => "All servers have the same weight here, so this is plain [round robin](term:round-robin).",
-        Client => "Sticky sessions keep each client on one server, however busy that server is.",
+        Sticky => "Sticky sessions keep each client on one server, however busy that server is.",
         TwoChoices if is_stale && setup.n_queues == 2 => {
             "With two servers, every request compares the same pair on the same stale data."
         }
@@ -98,17 +102,17 @@ fn policy_cause(workload: &Workload) -> &'static str {
             "Each request compares its own random pair, which limits the herds that stale data causes."
         }
         TwoChoices => "Each request goes to the less loaded of two random servers, which avoids long queues.",
-        Fewest | Quickest if is_herding && workload.busy_permille() < LIGHT_LOAD_PERMILLE => {
+        LeastConnections | LeastResponseTime if is_herding && workload.busy_permille() < LIGHT_LOAD_PERMILLE => {
             "The load data is stale, but at such a light load most servers are idle."
         }
-        Fewest | Quickest if is_herding => {
+        LeastConnections | LeastResponseTime if is_herding => {
             "Until the load data is refreshed, requests rush to the servers that looked best (the herd effect)."
         }
-        Fewest | Quickest if is_stale => {
+        LeastConnections | LeastResponseTime if is_stale => {
             "Few requests arrive between two refreshes of the load data, so no herd forms."
         }
-        Fewest => "Least connections sends each request to the server with the fewest requests.",
-        Quickest => "Least response time favours the servers that have recently replied fastest.",
+        LeastConnections => "Least connections sends each request to the server with the fewest requests.",
+        LeastResponseTime => "Least response time favours the servers that have recently replied fastest.",
     }
 }
 
@@ -129,7 +133,7 @@ mod tests {
     #[test]
     fn lost_capacity_is_not_blamed_on_one_server() {
         let query = "rule=fewest&busy=80&check=1s&requests=10000&do=1.5s+crash+2;2.3s+crash+3;2.6s+crash+4";
-        let text = caption(BalancingRun::compute(&BalancingConfig::from_query(query).0).result(Fewest));
+        let text = caption(BalancingRun::compute(&BalancingConfig::from_query(query).0).result(LeastConnections));
         assert!(text.contains("The remaining servers cannot keep up"), "{text}");
     }
 
@@ -137,7 +141,7 @@ mod tests {
     fn only_stale_data_is_blamed_for_a_herd() {
         let blames_herd = |query| {
             let config = BalancingConfig::from_query(query).0;
-            cause(&config.workload(config.rule)).contains("herd effect")
+            cause(&config.workload(config.policy)).contains("herd effect")
         };
         assert_eq!(["rule=fewest&news=1s", "rule=fewest", "rule=turns&news=1s"].map(blames_herd), [true, false, false]);
         assert!(!blames_herd("rule=fewest&news=1ms"));

@@ -17,19 +17,19 @@ pub fn measures() -> Table<BalancingConfig, BalancingRun> {
         |config, _, fault| Condition::new(strings::goal_fault(fault), config.fault == fault),
     );
     table.bound("busy_min", "90", whole::<u16>, |config, _, min| {
-        let busy_permille = config.workload(config.rule).busy_permille();
+        let busy_permille = config.workload(config.policy).busy_permille();
         Condition::new(strings::goal_busy(min.value), busy_permille >= u64::from(min.value) * 10)
     });
     table.bound("news_min", "500", whole_millis, |config, _, min| {
         Condition::new(strings::goal_staleness(min.value), min.admits(config.staleness))
     });
     table.bound("mean_max", "450", whole_millis, |config, run, max| {
-        let result = run.result(config.rule);
+        let result = run.result(config.policy);
         let is_met = result.is_stable() && result.has_successes() && result.mean.value <= max.value.0 as f64;
         Condition::new(strings::goal_mean(max.value, result), is_met)
     });
     table.bound("failed_max", "0", whole::<u16>, |config, run, max| {
-        let result = run.result(config.rule);
+        let result = run.result(config.policy);
         Condition::new(strings::goal_failed(max.value, result), result.failed_share() * 100.0 <= f64::from(max.value))
     });
     table

@@ -57,7 +57,7 @@ impl LabSpec for BalancingConfig {
         let run = BalancingRun::compute(self);
         let is_narrow = props.viewport.is_narrow;
         svg::render(&svg::BalancingScene {
-            result: run.result(self.rule),
+            result: run.result(self.policy),
             at: self.at,
             timeout: self.timeout,
             is_narrow,

@@ -43,7 +43,7 @@ impl PressableConfig for BalancingConfig {
         if self.presses.len() >= PRESSES_MAX {
             return at..at;
         }
-        let clip = self.setup(self.rule).window_length();
+        let clip = self.setup(self.policy).window_length();
         let effect = Tick(clip.0 / 4);
         let wanted = Tick((at.0 / self.service.0 + 1) * self.service.0);
         let start = wanted.min(clip - effect);

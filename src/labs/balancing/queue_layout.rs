@@ -218,8 +218,8 @@ mod tests {
     use super::*;
     use faultline_model::queueing::run;
 
-    fn setup(n_queues: u16, n_servers: u16, busy_percent: u16) -> Setup {
-        Setup { n_queues, n_servers, busy_percent, n_requests: 50_000, ..Setup::DEFAULT }
+    fn setup(n_queues: u16, n_servers: u16, utilisation_percent: u16) -> Setup {
+        Setup { n_queues, n_servers, utilisation_percent, n_requests: 50_000, ..Setup::DEFAULT }
     }
 
     #[test]

@@ -65,7 +65,7 @@ impl Job for ComparisonJob {
         let simulation = self.current.get_or_insert_with(start);
         if let Some(outcome) = simulation.advance(units) {
             // There are always ten batches, so there is always a mean.
-            let mean = mean_response(&outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 });
+            let mean = mean_response(&outcome).unwrap_or(Mean { value: 0.0, half_width: 0.0, n: 0 });
             self.results.push(PolicyResult {
                 setup: workload.setup,
                 rate: workload.rate,
@@ -175,10 +175,11 @@ impl PolicyResult {
     /// Returns the closed-form mean response time in microseconds, if there is one. The formula for two choices is
     /// exact only in the limit of many servers.
     pub fn closed_form_mean(&self) -> Option<f64> {
-        let Setup { rule: policy, n_servers, slowness, is_failing, news, work, service, .. } = self.setup;
+        let Setup { policy, n_servers, slowness, is_failing, staleness, service_time_distribution, service, .. } =
+            self.setup;
         let utilisation = self.workload().busy_permille() as f64 / 1_000.0;
-        let is_plain =
-            (n_servers, slowness, is_failing, news, work) == (1, 1, false, Tick::ZERO, ServiceTimeDist::Random);
+        let is_plain = (n_servers, slowness, is_failing, staleness, service_time_distribution)
+            == (1, 1, false, Tick::ZERO, ServiceTimeDist::Exponential);
         match policy {
             _ if self.health.has_outages() || is_failing && !self.has_unchecked_errors() => None,
             BalancingPolicy::TwoChoices if is_plain => {

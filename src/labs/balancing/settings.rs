@@ -21,12 +21,12 @@ use crate::platform::query_values::{Choices, choice_name, parse_choice};
 /// Load-balancing policies, in the order of the comparison table.
 pub const RULES: Choices<BalancingPolicy> = &[
     ("chance", BalancingPolicy::Random),
-    ("turns", BalancingPolicy::Turns),
+    ("turns", BalancingPolicy::RoundRobin),
     ("weighted", BalancingPolicy::Weighted),
-    ("client", BalancingPolicy::Client),
+    ("client", BalancingPolicy::Sticky),
     ("two", BalancingPolicy::TwoChoices),
-    ("fewest", BalancingPolicy::Fewest),
-    ("quickest", BalancingPolicy::Quickest),
+    ("fewest", BalancingPolicy::LeastConnections),
+    ("quickest", BalancingPolicy::LeastResponseTime),
 ];
 
 /// Fault injected into the first server.
@@ -58,7 +58,7 @@ const REQUESTS: &[u32] = &[10_000, 20_000, 50_000, 100_000, 200_000, 500_000];
 #[derive(Debug, Clone, PartialEq)]
 pub struct BalancingConfig {
     /// The policy shown in the visualisation.
-    pub rule: BalancingPolicy,
+    pub policy: BalancingPolicy,
     pub n: u16,
     /// Utilisation in per cent. Ignored if `arrivals` is set.
     pub busy: u16,
@@ -78,7 +78,7 @@ pub struct BalancingConfig {
     /// Number of requests that a server processes concurrently.
     pub workers: u16,
     /// Distribution of service times.
-    pub work: ServiceTimeDist,
+    pub service_time_distribution: ServiceTimeDist,
     /// Rate limit in requests per minute per client. Used only by the rate-limiter tab.
     pub limit: u16,
     /// Number of requests to simulate for each policy.
@@ -93,7 +93,7 @@ pub struct BalancingConfig {
 impl Default for BalancingConfig {
     fn default() -> Self {
         BalancingConfig {
-            rule: BalancingPolicy::Random,
+            policy: BalancingPolicy::Random,
             n: 10,
             busy: BUSY_DEFAULT,
             arrivals: None,
@@ -104,7 +104,7 @@ impl Default for BalancingConfig {
             check_interval: None,
             presses: Vec::new(),
             workers: 1,
-            work: ServiceTimeDist::Random,
+            service_time_distribution: ServiceTimeDist::Exponential,
             limit: 100,
             n_requests: 50_000,
             seed: 1,
@@ -116,25 +116,25 @@ impl Default for BalancingConfig {
 
 impl BalancingConfig {
     /// Returns the model's setup for one policy.
-    pub fn setup(&self, rule: BalancingPolicy) -> Setup {
+    pub fn setup(&self, policy: BalancingPolicy) -> Setup {
         Setup {
             n_queues: self.n,
             n_servers: self.workers,
-            rule,
-            busy_percent: self.busy,
-            work: self.work,
+            policy,
+            utilisation_percent: self.busy,
+            service_time_distribution: self.service_time_distribution,
             service: self.service,
             slowness: if self.fault == ServerFault::Slow { SLOWNESS } else { 1 },
             is_failing: self.fault == ServerFault::Fails,
-            news: self.staleness,
+            staleness: self.staleness,
             n_requests: self.n_requests,
             seed: self.seed,
         }
     }
 
     /// Returns the model's setup for one policy, together with the arrival rate.
-    pub fn workload(&self, rule: BalancingPolicy) -> Workload {
-        Workload::new(self.setup(rule), self.arrivals.map(Arrivals::rate))
+    pub fn workload(&self, policy: BalancingPolicy) -> Workload {
+        Workload::new(self.setup(policy), self.arrivals.map(Arrivals::rate))
     }
 
     /// Returns what determines the runs of all policies.
@@ -152,7 +152,7 @@ impl QueueConfig for BalancingConfig {
         set: |config, arrivals| (config.busy, config.arrivals) = (BUSY_DEFAULT, arrivals),
     };
     const SERVICE: Lens<Self, Tick> = lens!(service);
-    const WORK: Lens<Self, ServiceTimeDist> = lens!(work);
+    const WORK: Lens<Self, ServiceTimeDist> = lens!(service_time_distribution);
 }
 
 const SERVICE_INPUTS: ServiceInputs<BalancingConfig> = ServiceInputs {
@@ -218,7 +218,7 @@ impl SettingValue<BalancingConfig> for FaultSetting {
 impl Config for BalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::rule })
+        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(policy), choices: RULES, name: strings::policy })
             .advanced_choices(&["quickest"]),
         row(
             "n",

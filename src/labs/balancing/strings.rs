@@ -48,15 +48,15 @@ pub const LIMITS_COLUMNS: [&str; 3] = ["Algorithm", "Most in any second", "Most 
 pub const LIMITS_HINT: &str =
     "One client sends as fast as it can, starting just before a minute ends. GCRA behaves like a token bucket.";
 
-pub fn rule(rule: BalancingPolicy) -> &'static str {
-    match rule {
+pub fn policy(policy: BalancingPolicy) -> &'static str {
+    match policy {
         BalancingPolicy::Random => "Random",
-        BalancingPolicy::Turns => "Round robin",
+        BalancingPolicy::RoundRobin => "Round robin",
         BalancingPolicy::Weighted => "Weighted round robin",
-        BalancingPolicy::Client => "Sticky sessions",
+        BalancingPolicy::Sticky => "Sticky sessions",
         BalancingPolicy::TwoChoices => "Power of two choices",
-        BalancingPolicy::Fewest => "Least connections",
-        BalancingPolicy::Quickest => "Least response time",
+        BalancingPolicy::LeastConnections => "Least connections",
+        BalancingPolicy::LeastResponseTime => "Least response time",
     }
 }
 
@@ -163,7 +163,7 @@ fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [St
         return [no_successes.to_owned(), "–".to_owned(), formula, first_server];
     }
 
-    let [mean, half] = [result.mean.value, result.mean.half].map(|us| fixed(us / 1_000.0, 0));
+    let [mean, half] = [result.mean.value, result.mean.half_width].map(|us| fixed(us / 1_000.0, 0));
     let p99 = format::rounded_ms(result.p99().0 as f64, 0);
     [format!("{mean} ± {half} ms"), p99, formula, first_server]
 }
@@ -188,7 +188,7 @@ pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
     let mut lines =
         vec![verdict(STABLE, result.is_stable(), stability.to_owned()), verdict(NO_ERRORS, failed == 0.0, errors)];
 
-    if result.setup.rule != BalancingPolicy::Random {
+    if result.setup.policy != BalancingPolicy::Random {
         let random = run.result(BalancingPolicy::Random);
         let sentence = format!("With random assignment: {}", outcome(random));
         lines.push(verdict(BEATS_RANDOM, result.is_better_than(random), sentence));
@@ -232,17 +232,21 @@ pub fn limits_summary(limit: u16) -> String {
 pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
     let mut lines = vec![report_setup(config)];
 
-    let selected = run.result(config.rule);
+    let selected = run.result(config.policy);
     if config.check_interval.is_some() || selected.health.has_outages() {
         let checks = check(config.check_interval).to_lowercase();
         lines.push(format!("Health checks: {checks}; failed requests: {}", selected.n_failed));
     }
-    lines.push(format!("The next request goes {}: {}", report_rule(config.rule), report_outcome(selected).join(" ")));
+    lines.push(format!(
+        "The next request goes {}: {}",
+        report_policy(config.policy),
+        report_outcome(selected).join(" ")
+    ));
 
-    for ((_, rule), result) in RULES.iter().zip(&run.results) {
-        let rule = report_rule(*rule);
+    for ((_, policy), result) in RULES.iter().zip(&run.results) {
+        let policy = report_policy(*policy);
         let [mean, p99, formula, first] = cells_with(result, ["nobody is answered", "grows without end"]);
-        lines.push(format!("{rule}: {mean}, 99 of 100 within {p99}, formula {formula}, server 1 gets {first}"));
+        lines.push(format!("{policy}: {mean}, 99 of 100 within {p99}, formula {formula}, server 1 gets {first}"));
     }
     lines.push(format!("Better than chance: {}", report_better_than_random(run)));
 
@@ -254,14 +258,14 @@ pub fn report(config: &BalancingConfig, run: &BalancingRun) -> String {
 }
 
 fn report_setup(config: &BalancingConfig) -> String {
-    let busy = config.workload(config.rule).busy_permille();
+    let busy = config.workload(config.policy).busy_permille();
     format!(
         "{} servers, {} % busy; server 1 {}; {} at a time; work: {}; {}; {} requests for each rule",
         config.n,
         fixed(busy as f64 / 10.0, 1).trim_end_matches(".0"),
         report_fault(config),
         config.workers,
-        report_work(config.work),
+        report_work(config.service_time_distribution),
         report_staleness(config.staleness),
         format_thousands(config.n_requests.into()),
     )
@@ -274,15 +278,15 @@ fn report_better_than_random(run: &BalancingRun) -> String {
     if words.is_empty() { "none".to_owned() } else { words.join(", ") }
 }
 
-fn report_rule(rule: BalancingPolicy) -> &'static str {
-    match rule {
+fn report_policy(policy: BalancingPolicy) -> &'static str {
+    match policy {
         BalancingPolicy::Random => "to any server, by chance",
-        BalancingPolicy::Turns => "to each server in turn",
+        BalancingPolicy::RoundRobin => "to each server in turn",
         BalancingPolicy::Weighted => "in turn, to slow ones more rarely",
-        BalancingPolicy::Client => "where its client always goes",
+        BalancingPolicy::Sticky => "where its client always goes",
         BalancingPolicy::TwoChoices => "to the emptier of two random ones",
-        BalancingPolicy::Fewest => "to the server with the fewest requests",
-        BalancingPolicy::Quickest => "to the one that has answered fastest",
+        BalancingPolicy::LeastConnections => "to the server with the fewest requests",
+        BalancingPolicy::LeastResponseTime => "to the one that has answered fastest",
     }
 }
 
@@ -295,11 +299,11 @@ fn report_fault(config: &BalancingConfig) -> &'static str {
     }
 }
 
-fn report_work(work: ServiceTimeDist) -> &'static str {
-    match work {
-        ServiceTimeDist::Even => "always the same",
-        ServiceTimeDist::Random => "random",
-        ServiceTimeDist::Uneven => "very uneven: a few need very much",
+fn report_work(service_time_distribution: ServiceTimeDist) -> &'static str {
+    match service_time_distribution {
+        ServiceTimeDist::Deterministic => "always the same",
+        ServiceTimeDist::Exponential => "random",
+        ServiceTimeDist::Hyperexponential => "very uneven: a few need very much",
     }
 }
 

@@ -26,9 +26,9 @@ static TABS: TabSet<BalancingTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, theory::main_idea),
         section(Tab::Theory, strings::LIMITS, rate_limits_tab),
-        section(Tab::Run, "All algorithms", |props| comparison(props.session.config.rule, &props.run)),
+        section(Tab::Run, "All algorithms", |props| comparison(props.session.config.policy, &props.run)),
         section(Tab::Run, GUARANTEES, |props| {
-            props.guarantees(&strings::verdicts(&props.run, props.run.result(props.session.config.rule)))
+            props.guarantees(&strings::verdicts(&props.run, props.run.result(props.session.config.policy)))
         }),
         section(Tab::Settings, "Workload", |props| {
             props.settings(strings::SETTINGS, &["n", "workers", "work", "s", "timeout"])
@@ -49,9 +49,9 @@ pub fn render_tabs(props: &BalancingTabProps) -> Html {
 
 /// Renders the table that compares all policies, highlighting the selected one.
 fn comparison(selected: BalancingPolicy, run: &BalancingRun) -> Html {
-    let line = |((_, rule), result): (&(&str, BalancingPolicy), &PolicyResult)| Row {
-        class: if *rule == selected { "here" } else { "" },
-        ..row(strings::rule(*rule), strings::cells(result).to_vec())
+    let line = |((_, policy), result): (&(&str, BalancingPolicy), &PolicyResult)| Row {
+        class: if *policy == selected { "here" } else { "" },
+        ..row(strings::policy(*policy), strings::cells(result).to_vec())
     };
     let rows = RULES.iter().zip(&run.results).map(line).collect();
     let columns = strings::compared_columns(run.result(selected).has_unchecked_errors());

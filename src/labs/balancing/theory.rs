@@ -22,7 +22,7 @@ pub fn main_idea(props: &BalancingTabProps) -> Html {
     let results = &props.run.results;
     let longest =
         results.iter().filter(|result| result.is_stable()).map(|result| result.mean.value).fold(1.0, f64::max);
-    let bars = results.iter().map(|result| bar(result, result.setup.rule == props.session.config.rule, longest));
+    let bars = results.iter().map(|result| bar(result, result.setup.policy == props.session.config.policy, longest));
 
     theory::main_idea(Chapter {
         part: "",
@@ -35,7 +35,7 @@ pub fn main_idea(props: &BalancingTabProps) -> Html {
 
 /// Returns a policy's bar. An unbounded one is as long as the `longest` of the others.
 fn bar(result: &PolicyResult, is_selected: bool, longest: f64) -> NamedBar {
-    let mut name = strings::rule(result.setup.rule).to_owned();
+    let mut name = strings::policy(result.setup.policy).to_owned();
     if result.setup.is_failing {
         name += &format!(": {} fail", format::percent(result.first_server_share(), 0));
     }

@@ -35,14 +35,14 @@ lazy_rest! { static REST: RenderFn<BalancingTabProps> = balancing_rest(tabs::ren
 pub fn BalancingLab() -> Html {
     let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &REST);
     let config = &page.session.config;
-    let BalancingConfig { at, rule, timeout, limit, .. } = *config;
+    let BalancingConfig { at, policy, timeout, limit, .. } = *config;
     let job = use_job(config.run_key(), || Some(ComparisonJob::new(config)));
     let progress_bar = jobs::progress_bar(&job.progress, &JOB_STRINGS);
 
     // Each policy has a separate run, so it needs a separate identity.
     let played = job.output.as_ref().map(|run| {
-        let identity = MemoKey::new((Identity::of(run), rule));
-        (identity, run.result(rule).setup.window_length())
+        let identity = MemoKey::new((Identity::of(run), policy));
+        (identity, run.result(policy).setup.window_length())
     });
     let clip = use_player(played, config.playback_start()..at, &page.session.drag);
     let Some(run) = job.output.clone() else { return page.pending(progress_bar) };
@@ -56,7 +56,7 @@ pub fn BalancingLab() -> Html {
         let run = run.clone();
         let presses = Presses::new(&page.session, Some(&clip));
         let draw = move |at| {
-            render(&BalancingScene { result: run.result(rule), at, timeout, is_narrow, is_asking, presses: &presses })
+            render(&BalancingScene { result: run.result(policy), at, timeout, is_narrow, is_asking, presses: &presses })
         };
         html! { <div class="squared played">{ animated(&clip, draw) }</div> }
     };
@@ -65,12 +65,12 @@ pub fn BalancingLab() -> Html {
     } else if is_asking {
         strings::ASKING.to_owned()
     } else {
-        caption(run.result(rule))
+        caption(run.result(policy))
     };
 
     let next = {
         let run = run.clone();
-        Callback::from(move |at| next_decision(run.result(rule), at))
+        Callback::from(move |at| next_decision(run.result(policy), at))
     };
     let controls = service_controls(&page.session, &["rule", "trouble", "check", "busy", "news"]);
     page.view(QueuePageSpec {

@@ -57,10 +57,10 @@ impl BalancerView {
 
         let in_service = result.in_service(at);
         let queues = 0..setup.n_queues.min(QUEUES_SHOWN);
-        let servers = queues.map(|queue| role_and_load(setup.rule, latest, queue, in_service.contains(&queue)));
-        let heading = match setup.rule {
-            BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => "known load",
-            BalancingPolicy::Quickest => "score",
+        let servers = queues.map(|queue| role_and_load(setup.policy, latest, queue, in_service.contains(&queue)));
+        let heading = match setup.policy {
+            BalancingPolicy::TwoChoices | BalancingPolicy::LeastConnections => "known load",
+            BalancingPolicy::LeastResponseTime => "score",
             _ => "",
         };
 
@@ -107,12 +107,12 @@ fn explain_latest(result: &PolicyResult, decided: &[Decision], at: Tick) -> [Str
 
     let are_all_shown = result.setup.n_queues <= QUEUES_SHOWN;
     let remark =
-        health_remark(result, at).unwrap_or_else(|| remark(result.setup.rule, decision, decided, are_all_shown));
+        health_remark(result, at).unwrap_or_else(|| remark(result.setup.policy, decision, decided, are_all_shown));
     [reason(result, decision), remark]
 }
 
 fn score_text(policy: BalancingPolicy, score: u64) -> String {
-    match if policy == BalancingPolicy::Quickest { score.div_ceil(1_000) } else { score } {
+    match if policy == BalancingPolicy::LeastResponseTime { score.div_ceil(1_000) } else { score } {
         shown @ 0..100_000 => shown.to_string(),
         shown => format!("{}k", shown / 1_000),
     }
@@ -128,16 +128,16 @@ fn reason(result: &PolicyResult, decision: &Decision) -> String {
         return two_choices_reason(decision, rival);
     }
 
-    match result.setup.rule {
-        BalancingPolicy::Turns | BalancingPolicy::Weighted => format!("It is the turn of server {server}."),
-        BalancingPolicy::Client => {
+    match result.setup.policy {
+        BalancingPolicy::RoundRobin | BalancingPolicy::Weighted => format!("It is the turn of server {server}."),
+        BalancingPolicy::Sticky => {
             format!("Client {} sticks to server {server}.", decision.client.unwrap_or_default() + 1)
         }
-        BalancingPolicy::Fewest | BalancingPolicy::Quickest if is_tie(decision, &in_service) => {
+        BalancingPolicy::LeastConnections | BalancingPolicy::LeastResponseTime if is_tie(decision, &in_service) => {
             format!("Compares all: a tie, so server {server} at random.")
         }
-        BalancingPolicy::Fewest => format!("Compares all: server {server} seems the emptiest."),
-        BalancingPolicy::Quickest => format!("Compares all: server {server} seems the fastest."),
+        BalancingPolicy::LeastConnections => format!("Compares all: server {server} seems the emptiest."),
+        BalancingPolicy::LeastResponseTime => format!("Compares all: server {server} seems the fastest."),
         _ => format!("Picks server {server} at random."),
     }
 }
@@ -184,8 +184,10 @@ fn remark(policy: BalancingPolicy, decision: &Decision, decided: &[Decision], ar
     }
     let age = format::response_time(decision.age.0 as f64);
     match (policy, decision.age) {
-        (BalancingPolicy::Quickest, Tick::ZERO) => return "Score = recent response time × (load + 1).".to_owned(),
-        (BalancingPolicy::Quickest, _) => return format!("Score = response time × (load + 1), {age} ago."),
+        (BalancingPolicy::LeastResponseTime, Tick::ZERO) => {
+            return "Score = recent response time × (load + 1).".to_owned();
+        }
+        (BalancingPolicy::LeastResponseTime, _) => return format!("Score = response time × (load + 1), {age} ago."),
         (_, Tick::ZERO) => return "The load data is up to date.".to_owned(),
         _ => {}
     }
@@ -226,7 +228,7 @@ mod tests {
     fn the_story_stops_on_decisions_that_fit_its_text() {
         let reasons = content::exercises(BalancingConfig::LAB).story.iter().map(|step| {
             let config: BalancingConfig = scene::parse(&step.scene.query);
-            BalancerView::new(BalancingRun::compute(&config).result(config.rule), config.at).reason.join(" ")
+            BalancerView::new(BalancingRun::compute(&config).result(config.policy), config.at).reason.join(" ")
         });
         expect![[r#"
             Picks server 6 at random. The balancer ignores the queues.
@@ -243,7 +245,7 @@ mod tests {
     #[test]
     fn stepping_follows_round_robin_from_server_to_server() {
         let run = BalancingRun::compute(&scene::parse("n=3&requests=10000"));
-        let result = run.result(BalancingPolicy::Turns);
+        let result = run.result(BalancingPolicy::RoundRobin);
         let times = std::iter::successors(Some(Tick::SECOND), |at| next_decision(result, *at)).take(7);
         let chosen = times.map(|at| BalancerView::new(result, at).servers.iter().position(|it| it.0 == Role::Chosen));
         let chosen: Vec<usize> = chosen.flatten().collect();
@@ -254,7 +256,7 @@ mod tests {
     fn fresh_loads_match_the_requests_in_the_picture() {
         use crate::labs::balancing::queue_layout::{QueueGeometry, queue_view_model};
         let run = BalancingRun::compute(&scene::parse("busy=10&requests=10000"));
-        let result = run.result(BalancingPolicy::Fewest);
+        let result = run.result(BalancingPolicy::LeastConnections);
         for at in (10..40).map(|tenths| Tick(tenths * 100_000)) {
             let view = BalancerView::new(result, at);
             let queues = queue_view_model(

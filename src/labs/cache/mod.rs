@@ -58,12 +58,12 @@ impl LabSpec for CacheConfig {
         let is_asking = false;
         match &*run {
             CacheRun::ColdStart(run) => picture::cold_start::render(self, run, self.at, is_narrow, is_playing),
-            CacheRun::Policies(counts) => picture::policies::render(counts, self.rule, is_narrow, is_asking),
+            CacheRun::Policies(counts) => picture::policies::render(counts, self.policy, is_narrow, is_asking),
             CacheRun::Slots(run) => {
                 let compares = !run.has_photos;
                 let presses = Presses::default();
                 let options = picture::slots::Options { is_narrow, compares, is_asking, n_users: 1, presses };
-                picture::slots::picture(SlotsMoment::new(run, self.rule, self.at, is_playing), &options)
+                picture::slots::picture(SlotsMoment::new(run, self.policy, self.at, is_playing), &options)
             }
         }
     }

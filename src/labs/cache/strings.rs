@@ -2,9 +2,9 @@
 
 use faultline_model::caching::EvictionPolicy;
 use faultline_model::caching::cache_aside::Step;
-use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, RATE_MAX, SecondStats};
+use faultline_model::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, RATE_MAX, SecondStats};
 use faultline_model::caching::hits::HitCounts;
-use faultline_model::caching::workload::{AccessPattern, FAVOURITES, PERIOD, SCAN};
+use faultline_model::caching::workload::{AccessPattern, N_HOT_KEYS, PERIOD, SCAN};
 use faultline_model::maths::caching::{hit_ratio, measured_hit_ratio, sample_ttl_hit_ratio, ttl_hit_ratio};
 use faultline_model::tick::Tick;
 
@@ -112,8 +112,8 @@ pub fn policy(policy: EvictionPolicy) -> &'static str {
 }
 
 /// Returns the short name of an eviction policy.
-pub fn policy_name(rule: EvictionPolicy) -> &'static str {
-    match rule {
+pub fn policy_name(policy: EvictionPolicy) -> &'static str {
+    match policy {
         EvictionPolicy::Fifo => "FIFO",
         EvictionPolicy::Lru => "LRU",
         EvictionPolicy::Clock => "CLOCK",
@@ -178,8 +178,8 @@ pub fn describe(run: &ColdStartOutcome, at: Tick) -> String {
     format!(
         "After {}, {} of requests succeed, and the hit ratio is {}. Database: {}.",
         format::whole_seconds(at),
-        percent_rounded_down(second.in_time, second.asked),
-        percent_rounded_down(second.hits, second.asked),
+        percent_rounded_down(second.in_time, second.requests),
+        percent_rounded_down(second.hits, second.requests),
         waiting(second),
     )
 }
@@ -230,7 +230,7 @@ pub fn traffic_follows(config: &CacheConfig, traffic: u32) -> String {
 
 /// Says how many requests failed.
 pub fn answered(run: &ColdStartOutcome) -> String {
-    let n_failed = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
+    let n_failed = run.seconds.iter().map(|second| u64::from(second.requests - second.in_time)).sum::<u64>();
     match outage(run) {
         None => "The database absorbs the extra misses.".to_owned(),
         Some(_) => counted(n_failed, "request times out or is rejected.", "requests time out or are rejected."),
@@ -242,18 +242,21 @@ pub fn recovers(run: &ColdStartOutcome) -> String {
     let last = run.seconds[run.seconds.len() - 1];
     match outage(run) {
         None => "There was no outage.".to_owned(),
-        Some((_, Some(end))) => format!("The site recovered {}\u{a0}s after the restart.", since_emptied(end)),
-        Some((_, None)) if last.in_time * 100 < last.asked => {
+        Some((_, Some(end))) => format!("The site recovered {}\u{a0}s after the restart.", since_flush(end)),
+        Some((_, None)) if last.in_time * 100 < last.requests => {
             "Four minutes later, hardly any request succeeds.".to_owned()
         }
         Some((_, None)) => {
-            format!("Four minutes later, only {} of requests succeed.", percent_rounded_down(last.in_time, last.asked))
+            format!(
+                "Four minutes later, only {} of requests succeed.",
+                percent_rounded_down(last.in_time, last.requests)
+            )
         }
     }
 }
 
-pub fn since_emptied(second: u32) -> u32 {
-    second.saturating_sub(EMPTIED_S)
+pub fn since_flush(second: u32) -> u32 {
+    second.saturating_sub(FLUSH_TIME_S)
 }
 
 // --- Eviction policies
@@ -270,7 +273,7 @@ pub const FORMULAS: &str = "The formulae are Che’s approximation for LRU and F
 /// Lists the hit ratio of each policy in one sentence.
 pub fn hit_ratios(counts: &[HitCounts]) -> String {
     let one =
-        |counts: &HitCounts| format!("{} {}", policy_name(counts.rule), format::percent_from_ppm(counts.ppm(), 1));
+        |counts: &HitCounts| format!("{} {}", policy_name(counts.policy), format::percent_from_ppm(counts.ppm(), 1));
     let all: Vec<String> = counts.iter().map(one).collect();
     format!("Hit ratios: {}.", all.join(", "))
 }
@@ -278,8 +281,8 @@ pub fn hit_ratios(counts: &[HitCounts]) -> String {
 /// Returns a row of [`POLICIES_COLUMNS`] without its first cell.
 pub fn policy_cells(config: &CacheConfig, counts: &HitCounts) -> Vec<String> {
     let mean = measured_hit_ratio(counts);
-    let formula = closed_form(config, counts.rule).map_or_else(|| "–".to_owned(), |value| format::percent(value, 1));
-    let half = percent_number(mean.half, 1);
+    let formula = closed_form(config, counts.policy).map_or_else(|| "–".to_owned(), |value| format::percent(value, 1));
+    let half = percent_number(mean.half_width, 1);
     vec![format!("{} ± {half}", format::percent(mean.value, 1)), formula, misses_per_thousand(counts)]
 }
 
@@ -288,14 +291,14 @@ pub fn misses_per_thousand(counts: &HitCounts) -> String {
 }
 
 /// Returns the closed-form hit ratio of a policy, if there is one. It requires key popularity to be stationary.
-fn closed_form(config: &CacheConfig, rule: EvictionPolicy) -> Option<f64> {
+fn closed_form(config: &CacheConfig, policy: EvictionPolicy) -> Option<f64> {
     if config.access_pattern != AccessPattern::Stay {
         return None;
     }
-    let ratio_with = |size| hit_ratio(rule, size, config.n_keys, config.zipf);
+    let ratio_with = |size| hit_ratio(policy, size, config.n_keys, config.zipf);
     let ratio = ratio_with(config.cache_size)?;
     // LFU's formula fills every place with a favourite, but the last one goes to the latest miss.
-    let overstates = rule == EvictionPolicy::Lfu && ratio - ratio_with(config.cache_size.saturating_sub(1))? > 0.02;
+    let overstates = policy == EvictionPolicy::Lfu && ratio - ratio_with(config.cache_size.saturating_sub(1))? > 0.02;
     (!overstates).then_some(ratio)
 }
 
@@ -349,7 +352,7 @@ pub fn expiry(config: &CacheConfig) -> String {
          over 100,000 simulated reads.",
         format::percent(ttl_hit_ratio(read_interval, time_to_live), 1),
         format::percent(sampled.value, 1),
-        percent_number(sampled.half, 1)
+        percent_number(sampled.half_width, 1)
     )
 }
 
@@ -372,7 +375,7 @@ fn workload_line(config: &CacheConfig) -> String {
     let pattern = match config.access_pattern {
         AccessPattern::Stay => "the favourites stay the same".to_owned(),
         AccessPattern::Change => {
-            format!("{FAVOURITES} favourites change every {} requests", format_thousands(PERIOD.into()))
+            format!("{N_HOT_KEYS} favourites change every {} requests", format_thousands(PERIOD.into()))
         }
         AccessPattern::Scan => {
             format!("{} of {} requests are a scan", format_thousands(SCAN.into()), format_thousands(PERIOD.into()))
@@ -386,15 +389,15 @@ fn workload_line(config: &CacheConfig) -> String {
 fn cold_start_lines(config: &CacheConfig, run: &ColdStartOutcome) -> Vec<String> {
     let size = format_thousands(config.cache_size.into());
     let mitigations = [
-        (config.mitigations.has_short_queue, "Refuse what would wait too long"),
-        (config.mitigations.asks_once, "One request for each photo"),
+        (config.mitigations.has_load_shedding, "Refuse what would wait too long"),
+        (config.mitigations.has_request_coalescing, "One request for each photo"),
         (config.mitigations.keeps_late, "Store late answers, too"),
     ];
     let mut lines = vec![
         workload_line(config),
         format!(
             "Cache: {}, room for {size}, {} hits while it is warm",
-            policy_name(config.rule),
+            policy_name(config.policy),
             format::percent_from_ppm(run.warm_ppm, 1)
         ),
         format!("Database: {}", report_warm_load(config, run)),
@@ -414,13 +417,13 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
     let head = format!("Cache: room for {size}, {} requests", format_thousands(N_REQUESTS.into()));
     let line = |counts: &HitCounts| {
         let mean = measured_hit_ratio(counts);
-        let closed_form = closed_form(config, counts.rule)
+        let closed_form = closed_form(config, counts.policy)
             .map(|closed_form| format!(" (formula {})", format::percent(closed_form, 1)));
         format!(
             "{}: {} hits ± {}{}; of 1,000 requests, the database gets {}",
-            report_policy_name(counts.rule),
+            report_policy_name(counts.policy),
             format::percent(mean.value, 1),
-            percent_number(mean.half, 1),
+            percent_number(mean.half_width, 1),
             closed_form.unwrap_or_default(),
             misses_per_thousand(counts)
         )
@@ -430,9 +433,9 @@ fn policy_lines(config: &CacheConfig, rules: &[HitCounts]) -> Vec<String> {
 
 /// Returns each policy's hits.
 fn score_lines(run: &SlotsRun) -> impl Iterator<Item = String> {
-    run.policies.iter().map(|(rule, steps)| {
+    run.policies.iter().map(|(policy, steps)| {
         let Score { n_hits, n_requests } = Score::new(steps);
-        format!("{}: {n_hits} of {n_requests} requests are hits.", report_policy_name(*rule))
+        format!("{}: {n_hits} of {n_requests} requests are hits.", report_policy_name(*policy))
     })
 }
 
@@ -443,12 +446,12 @@ fn typed_lines(config: &CacheConfig, run: &SlotsRun) -> Vec<String> {
         (false, None) => format!("{}: miss", run.name(step.key)),
         (false, Some(evicted)) => format!("{}: miss, {} is thrown out", run.name(step.key), run.name(evicted.key)),
     };
-    std::iter::once(head).chain(score_lines(run)).chain(run.steps(config.rule).iter().map(line)).collect()
+    std::iter::once(head).chain(score_lines(run)).chain(run.steps(config.policy).iter().map(line)).collect()
 }
 
 fn photo_lines(config: &CacheConfig, run: &SlotsRun) -> Vec<String> {
-    let steps = run.steps(config.rule);
-    let mut lines = vec![format!("Cache: {}, room for {}", policy_name(config.rule), run.n_slots)];
+    let steps = run.steps(config.policy);
+    let mut lines = vec![format!("Cache: {}, room for {}", policy_name(config.policy), run.n_slots)];
     lines.extend(score_lines(run));
     for (nth, (press, step)) in (1..).zip(config.presses.iter().zip(steps)) {
         lines.push(format!("{nth}. {}: {}", format_press(*press), report_step(run, step)));
@@ -492,8 +495,8 @@ fn report_describe(run: &ColdStartOutcome, at: Tick) -> String {
     format!(
         "After {}, {} of the readers are answered in time, {} by the cache. At the database, {}.",
         format::whole_seconds(at),
-        percent_rounded_down(second.in_time, second.asked),
-        percent_rounded_down(second.hits, second.asked),
+        percent_rounded_down(second.in_time, second.requests),
+        percent_rounded_down(second.hits, second.requests),
         report_waiting(second),
     )
 }
@@ -509,7 +512,7 @@ fn report_warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
 }
 
 fn report_answered(run: &ColdStartOutcome) -> String {
-    let n_failed = run.seconds.iter().map(|second| u64::from(second.asked - second.in_time)).sum::<u64>();
+    let n_failed = run.seconds.iter().map(|second| u64::from(second.requests - second.in_time)).sum::<u64>();
     match outage(run) {
         None => "The database can take it that the cache is empty.".to_owned(),
         Some(_) => format!("{} no answer in time.", counted(n_failed, "reader gets", "readers get")),
@@ -520,10 +523,10 @@ fn report_recovers(run: &ColdStartOutcome) -> String {
     let last = run.seconds[run.seconds.len() - 1];
     match outage(run) {
         None => "It never was in trouble.".to_owned(),
-        Some((_, Some(end))) => format!("All is well again {}\u{a0}s after the cache was emptied.", since_emptied(end)),
+        Some((_, Some(end))) => format!("All is well again {}\u{a0}s after the cache was emptied.", since_flush(end)),
         Some((_, None)) => format!(
             "Four minutes later, only {} of the readers are answered in time.",
-            percent_rounded_down(last.in_time, last.asked)
+            percent_rounded_down(last.in_time, last.requests)
         ),
     }
 }
@@ -552,12 +555,12 @@ fn report_expiry(config: &CacheConfig) -> String {
         "Read every {read_interval}, kept for {time_to_live}: {} hits by the formula, {} ± {} in 100,000 reads",
         format::percent(ttl_hit_ratio(read_interval, time_to_live), 1),
         format::percent(sampled.value, 1),
-        percent_number(sampled.half, 1)
+        percent_number(sampled.half_width, 1)
     )
 }
 
-fn report_policy_name(rule: EvictionPolicy) -> &'static str {
-    if rule == EvictionPolicy::Belady { "Best possible" } else { policy_name(rule) }
+fn report_policy_name(policy: EvictionPolicy) -> &'static str {
+    if policy == EvictionPolicy::Belady { "Best possible" } else { policy_name(policy) }
 }
 
 // --- Challenge conditions
@@ -580,12 +583,12 @@ pub fn goal_recovers(max: &str, run: Option<&ColdStartOutcome>) -> ConditionText
         None => wanted.into(),
         Some(None) => ConditionText::now_state(wanted, "no outage"),
         Some(Some((_, None))) => ConditionText::now_state(wanted, "not within the run"),
-        Some(Some((_, Some(end)))) => ConditionText::now(wanted, format!("{}\u{a0}s", since_emptied(end))),
+        Some(Some((_, Some(end)))) => ConditionText::now(wanted, format!("{}\u{a0}s", since_flush(end))),
     }
 }
 
-pub fn goal_beats(rule: EvictionPolicy, hits: u32, lru: u32) -> ConditionText {
-    let wanted = format!("{} has more hits than LRU", policy_name(rule));
+pub fn goal_beats(policy: EvictionPolicy, hits: u32, lru: u32) -> ConditionText {
+    let wanted = format!("{} has more hits than LRU", policy_name(policy));
     ConditionText::now(wanted, format!("{hits} against {lru}"))
 }
 

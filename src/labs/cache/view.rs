@@ -73,7 +73,7 @@ pub fn CacheLab() -> Html {
     let preview = use_job(config.scenario(), || is_comparison.then(|| run_job(config, N_PREVIEW_REQUESTS)));
     let job = use_job(config.scenario(), || Some(run_job(config, N_REQUESTS)));
     let size_sweep =
-        use_job_if(layout.is_open(Tab::Theory), (config.workload(), config.rule), || Some(size_sweep_job(config)));
+        use_job_if(layout.is_open(Tab::Theory), (config.workload(), config.policy), || Some(size_sweep_job(config)));
     let shows_preview = !job.is_settled && preview.is_settled && is_comparison;
     let output = if shows_preview { preview.output } else { job.output.clone() };
 
@@ -96,7 +96,7 @@ pub fn CacheLab() -> Html {
     };
 
     // Render with the configuration of the available run, but highlight the currently selected policy.
-    let run_config = CacheConfig { rule: config.rule, ..finished.config.clone() };
+    let run_config = CacheConfig { policy: config.policy, ..finished.config.clone() };
     let chart_props = ChartProps {
         config: run_config.clone(),
         finished: finished.clone(),
@@ -162,14 +162,14 @@ fn animated_slots(
     // A question about typed requests is about all of them.
     let is_rewound = config.view == CacheView::Typed && options.is_asking;
 
-    let rule = config.rule;
+    let policy = config.policy;
     let is_playing = playhead.is_playing;
     let follow = |view: fn(SlotsMoment, &slots::Options) -> Html| {
         let finished = finished.clone();
         let options = options.clone();
         animated(playhead, move |at| {
             let CacheRun::Slots(run) = &finished.run else { return Html::default() };
-            view(SlotsMoment::new(run, rule, if is_rewound { Tick::ZERO } else { at }, is_playing), &options)
+            view(SlotsMoment::new(run, policy, if is_rewound { Tick::ZERO } else { at }, is_playing), &options)
         })
     };
 

@@ -235,7 +235,7 @@ impl CapConfig {
             n_replicas: self.nodes,
             n_clients: n_clients(&self.scenario.steps, self.nodes),
             network,
-            patience: client_timeout,
+            client_timeout,
             settle: Tick(settle),
             steps: self.scenario.steps.clone(),
             ..Setup::default()
@@ -245,7 +245,7 @@ impl CapConfig {
     /// Returns the same requests without partitions, crashes or holds. Slow replicas remain.
     pub fn without_faults(&self) -> Self {
         let mut fault_free = self.clone();
-        fault_free.scenario.steps.retain(|step| matches!(step.deed, Action::Ask(_) | Action::Slow(..)));
+        fault_free.scenario.steps.retain(|step| matches!(step.action, Action::Request(_) | Action::Slow(..)));
         fault_free
     }
 
@@ -448,7 +448,7 @@ mod tests {
             for nodes in NODES_MIN..=NODES_MAX {
                 let (steps, errors) = parse_steps(&story.steps(nodes));
                 assert_eq!(errors, []);
-                let partitions = steps.iter().filter(|step| matches!(step.deed, Action::Partition(_)));
+                let partitions = steps.iter().filter(|step| matches!(step.action, Action::Partition(_)));
                 assert_eq!(partitions.count(), 1, "{story:?} with {nodes}");
             }
         }

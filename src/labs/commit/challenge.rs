@@ -12,7 +12,7 @@ pub fn measures() -> Table<CommitConfig> {
     let mut table = Table::<CommitConfig>::default();
 
     table.bound("waiting_max", "0", whole, |config, _, max| {
-        let n_waiting = either_vote(config).map(|runs| runs.iter().filter(|run| run.has_waiting()).count());
+        let n_waiting = either_vote(config).map(|runs| runs.iter().filter(|run| run.is_blocked()).count());
         Condition::new(strings::goal_waiting(max.value), n_waiting.into_iter().all(|n| max.admits(n)))
     });
     table.flag("together", "yes", |config, _| {
@@ -33,11 +33,11 @@ pub fn measures() -> Table<CommitConfig> {
         Condition::new(strings::crash_point(crash), config.crash() == crash)
     });
     table.flag("no_guessing", "yes", |config, _| {
-        let is_met = matches!(config.plan.silence, InDoubtPolicy::Wait | InDoubtPolicy::Ask);
+        let is_met = matches!(config.plan.in_doubt_policy, InDoubtPolicy::Wait | InDoubtPolicy::Ask);
         Condition::new(strings::GOAL_NO_GUESSING, is_met)
     });
     table.flag("alone", "yes", |config, _| {
-        Condition::new(strings::GOAL_ALONE, config.plan.keeper == DecisionStore::Coordinator)
+        Condition::new(strings::GOAL_ALONE, config.plan.decision_store == DecisionStore::Coordinator)
     });
     table
 }

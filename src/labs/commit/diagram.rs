@@ -183,7 +183,7 @@ impl Diagram<'_> {
         let crash = self.run.crash();
         let down_from = crash.map_or(END, |_| time_of(crash));
         let prevented = |step: &Step| match *step {
-            Step::Ask(bank) => Route::prepare(bank, frame).arrow(frame, "dashed thin unsent", Tone::Ghost),
+            Step::Prepare(bank) => Route::prepare(bank, frame).arrow(frame, "dashed thin unsent", Tone::Ghost),
             Step::Decide => self.log_record(Tone::Ghost, "empty"),
             Step::Tell(bank) => Route::tell(bank).arrow(frame, "dashed thin unsent", Tone::Ghost),
         };

@@ -75,7 +75,7 @@ fn runs(config: &CommitConfig) -> Vec<Execution> {
 /// Returns a short hash of both participants' final states in all runs.
 fn fingerprint(runs: &[Execution]) -> String {
     let mut hash = Fnv1a::default();
-    for state in runs.iter().flat_map(|run| run.result().fates) {
+    for state in runs.iter().flat_map(|run| run.result().states) {
         hash.word(state as u64);
     }
     base32_id(hash.finalize())

@@ -17,7 +17,7 @@ pub fn report(config: &CommitConfig, runs: &[Execution]) -> String {
         format!("{name}: {verdict}")
     }));
     // With a replicated decision, another server announces it immediately, so nothing stays in doubt.
-    if config.plan.keeper == DecisionStore::Coordinator {
+    if config.plan.decision_store == DecisionStore::Coordinator {
         let [mean, any] = in_doubt_closed_forms(config);
         lines.push(format!("{IN_DOUBT}: {mean}"));
         lines.push(format!("{ANY_IN_DOUBT}: {any}"));
@@ -30,7 +30,7 @@ pub fn report(config: &CommitConfig, runs: &[Execution]) -> String {
 
 /// Formats one run: `Crash before decide: both wait`.
 fn line(run: &Execution) -> String {
-    let has_waited = run.blocks() && !run.result().has_waiting();
+    let has_waited = run.blocks() && !run.result().is_blocked();
     format!("{}: {}{}", crash_point(run.crash()), outcome(run), if has_waited { ", after waiting" } else { "" })
 }
 
@@ -41,7 +41,7 @@ fn crash_point(crash: Option<usize>) -> String {
 /// Names a protocol step: `ask A`.
 fn step(step: Step) -> String {
     match step {
-        Step::Ask(participant) => format!("ask {}", letter(participant)),
+        Step::Prepare(participant) => format!("ask {}", letter(participant)),
         Step::Decide => "decide".to_owned(),
         Step::Tell(participant) => format!("tell {}", letter(participant)),
     }
@@ -49,12 +49,12 @@ fn step(step: Step) -> String {
 
 /// Summarises the outcome of a transaction in a word or two.
 fn outcome(run: &Execution) -> &'static str {
-    match run.result().fates {
-        [TxnState::Waits, TxnState::Waits] => "both wait",
-        [TxnState::Waits, _] => "A waits",
-        [_, TxnState::Waits] => "B waits",
-        [TxnState::Changed, TxnState::Changed] => "both",
-        [TxnState::Unchanged, TxnState::Unchanged] => "neither",
+    match run.result().states {
+        [TxnState::Blocked, TxnState::Blocked] => "both wait",
+        [TxnState::Blocked, _] => "A waits",
+        [_, TxnState::Blocked] => "B waits",
+        [TxnState::Committed, TxnState::Committed] => "both",
+        [TxnState::Aborted, TxnState::Aborted] => "neither",
         _ => "only one",
     }
 }

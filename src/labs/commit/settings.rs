@@ -63,7 +63,11 @@ pub struct CommitConfig {
 impl Default for CommitConfig {
     fn default() -> Self {
         CommitConfig {
-            plan: Plan { keeper: DecisionStore::Coordinator, silence: InDoubtPolicy::Wait, has_refusal: false },
+            plan: Plan {
+                decision_store: DecisionStore::Coordinator,
+                in_doubt_policy: InDoubtPolicy::Wait,
+                has_refusal: false,
+            },
             restarts: false,
             has_crash: true,
             point: Some(4),
@@ -89,7 +93,7 @@ impl CommitConfig {
     }
 
     fn recovery(&self) -> Recovery {
-        match self.plan.keeper {
+        match self.plan.decision_store {
             DecisionStore::Majority => Recovery::Replicas,
             DecisionStore::Coordinator if self.restarts => Recovery::Restarts,
             DecisionStore::Coordinator => Recovery::StaysDown,
@@ -98,7 +102,7 @@ impl CommitConfig {
 
     pub fn set_recovery(&mut self, recovery: Recovery) {
         let has_replicas = recovery == Recovery::Replicas;
-        self.plan.keeper = if has_replicas { DecisionStore::Majority } else { DecisionStore::Coordinator };
+        self.plan.decision_store = if has_replicas { DecisionStore::Majority } else { DecisionStore::Coordinator };
         self.restarts = recovery == Recovery::Restarts;
     }
 
@@ -140,7 +144,11 @@ impl Config for CommitConfig {
         row(
             "silence",
             strings::IN_DOUBT_POLICY_LABEL,
-            &ChoiceSetting { lens: lens!(plan.silence), choices: IN_DOUBT_POLICIES, name: strings::in_doubt_policy },
+            &ChoiceSetting {
+                lens: lens!(plan.in_doubt_policy),
+                choices: IN_DOUBT_POLICIES,
+                name: strings::in_doubt_policy,
+            },
         ),
         row(
             "refuse",

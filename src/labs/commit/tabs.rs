@@ -85,8 +85,8 @@ fn main_idea_tab() -> Html {
 
 /// Renders the outcome of every policy and every kind of recovery at every crash point.
 fn policies_tab(config: &CommitConfig) -> Html {
-    let variant = |silence, recovery| {
-        let mut variant = CommitConfig { plan: Plan { silence, ..config.plan }, ..config.clone() };
+    let variant = |in_doubt_policy, recovery| {
+        let mut variant = CommitConfig { plan: Plan { in_doubt_policy, ..config.plan }, ..config.clone() };
         variant.set_recovery(recovery);
         variant
     };

@@ -215,7 +215,7 @@ pub fn result_sentence(request: &Request, at: Tick) -> String {
     let who = client_name(operation.client);
     let what = written(operation);
     let wait = wait(client.waited);
-    let noun = if operation.action.is_write() { "write" } else { "read" };
+    let noun = if operation.command.is_write() { "write" } else { "read" };
     match client.status {
         Status::Lost(_) => format!("{who}’s write of {what} was acknowledged after {wait}, and is lost."),
         Status::StaleRead => {
@@ -223,7 +223,7 @@ pub fn result_sentence(request: &Request, at: Tick) -> String {
         }
         Status::Refused | Status::Failed => format!("{who}’s {noun} of {what} did not reach a quorum."),
         Status::TimedOut => format!("{who}’s {noun} of {what} timed out."),
-        _ if operation.action.is_write() => format!("{who}’s write of {what} took {wait}."),
+        _ if operation.command.is_write() => format!("{who}’s write of {what} took {wait}."),
         _ => format!("{who}’s read of {what} got {} after {wait}.", read_value(operation)),
     }
 }

@@ -89,7 +89,7 @@ fn cause_of_miss(code: Code, config: &FlipsConfig) -> &'static str {
         Code::Sum => "The changes cancel out, so the checksum stays the same.",
         Code::Crc => "The damaged message happens to have the same CRC.",
         Code::Hamming
-            if decode(config, code).0 == CheckOutcome::Misrepaired && bit_flipped_by_ecc(config).is_none() =>
+            if decode(config, code).0 == CheckOutcome::Miscorrected && bit_flipped_by_ecc(config).is_none() =>
         {
             "ECC memory wrongly “repairs” one of its check bits, so no message bit is ringed."
         }

@@ -22,7 +22,7 @@ pub fn measures() -> Table<FlipsConfig> {
         on_short_message(config, strings::goal_repaired(&codes), is_met)
     });
     table.parsed("noticed", "crc", parse_codes, |config, _, codes| {
-        let is_met = codes.iter().all(|code| decode(config, *code).0 == CheckOutcome::Noticed);
+        let is_met = codes.iter().all(|code| decode(config, *code).0 == CheckOutcome::Detected);
         on_short_message(config, strings::goal_detected(&codes), is_met)
     });
     table.bound("flips_*", "2", whole, |config, _, bound| {

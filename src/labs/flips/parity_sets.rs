@@ -54,7 +54,7 @@ fn failed_checks(result: &CodeResult) -> Option<Vec<u8>> {
 
 /// Returns the numbers of the message's bits that a parity bit covers.
 fn covered_bits(check: u8) -> impl Iterator<Item = u32> {
-    (0..).zip(hamming::places()).filter(move |(_, position)| position & check != 0).map(|(bit, _)| bit)
+    (0..).zip(hamming::positions()).filter(move |(_, position)| position & check != 0).map(|(bit, _)| bit)
 }
 
 fn sum_text(failed: &[u8], is_narrow: bool) -> String {
@@ -64,7 +64,7 @@ fn sum_text(failed: &[u8], is_narrow: bool) -> String {
     }
     let terms: Vec<String> = failed.iter().map(u8::to_string).collect();
     // The check bits have positions too, so a position cannot be found by counting the message's bits.
-    let bit = hamming::places().position(|place| place == position);
+    let bit = hamming::positions().position(|place| place == position);
     let place = bit.map(|bit| format!(": row {}, bit {}", bit / 8 + 1, bit % 8 + 1)).unwrap_or_default();
     format!("Failed: {} = position {position}{place}", terms.join(" + "))
 }

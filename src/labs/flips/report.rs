@@ -14,7 +14,8 @@ pub fn report(config: &FlipsConfig) -> String {
     let all = decode_all(config);
     let mut lines = vec![format!("Sent: {}", message(config.message)), format!("Arrives: {}", arriving(config))];
     lines.extend(all.iter().map(line));
-    let fooled = |result: &CodeResult| Some(format!("{}: {}", code(result.code), rate(result.rates?.fooled)));
+    let fooled =
+        |result: &CodeResult| Some(format!("{}: {}", code(result.code), rate(result.rates?.silent_corruption)));
     if all.iter().any(|result| result.rates.is_some()) {
         lines.push(format!("Fooled in … of all ways to change {}:", bits(config.arriving_flips().count_ones())));
         lines.extend(all.iter().filter_map(fooled));
@@ -43,10 +44,10 @@ fn code(code: Code) -> &'static str {
 /// Returns the receiver's verdict. An undetected error looks the same as no error.
 fn verdict(outcome: CheckOutcome) -> &'static str {
     match outcome {
-        CheckOutcome::Unchanged | CheckOutcome::Unnoticed => "nothing is wrong",
-        CheckOutcome::Noticed => "something is wrong",
+        CheckOutcome::Unchanged | CheckOutcome::Undetected => "nothing is wrong",
+        CheckOutcome::Detected => "something is wrong",
         CheckOutcome::Repaired => "repaired",
-        CheckOutcome::Misrepaired => "repaired, wrongly",
+        CheckOutcome::Miscorrected => "repaired, wrongly",
     }
 }
 

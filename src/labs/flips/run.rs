@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use faultline_model::error_codes::{Block, CODES, CheckOutcome, Code, crc};
+use faultline_model::error_codes::{CODES, CheckOutcome, Code, Codeword, crc};
 use faultline_model::maths::codes::{OutcomeRates, outcome_rates};
 use faultline_model::prng::{Fnv1a, base32_id};
 
@@ -25,7 +25,7 @@ pub struct CodeResult {
 
 /// Decodes the message with one code. Returns the outcome and the message that the receiver accepts, if any.
 pub fn decode(config: &FlipsConfig, code: Code) -> (CheckOutcome, Option<u64>) {
-    let flips = Block { message: config.arriving_flips(), check: 0 };
+    let flips = Codeword { message: config.arriving_flips(), check: 0 };
     code.transmit(config.message, flips, config.lost.into())
 }
 
@@ -90,7 +90,7 @@ mod tests {
     fn the_bank_sees_no_error_exactly_when_the_check_bits_agree() {
         for query in ["", "flips=44", "flips=47-55", "flips=55-63", "flips=44-52-55", "flips=0-9-18-27-36", "lost=2"] {
             for result in decode_all(&config(query)) {
-                let sees_no_error = matches!(result.outcome, CheckOutcome::Unchanged | CheckOutcome::Unnoticed);
+                let sees_no_error = matches!(result.outcome, CheckOutcome::Unchanged | CheckOutcome::Undetected);
                 assert_eq!(result.recomputed_check == Some(result.sent_check), sees_no_error, "{query}: {result:?}");
             }
         }

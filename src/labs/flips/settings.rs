@@ -1,6 +1,6 @@
 //! Settings of the error-codes lab and their query-string encoding.
 
-use faultline_model::error_codes::{N_BITS, N_CHARACTERS};
+use faultline_model::error_codes::{N_BITS, N_BYTES};
 
 use super::strings;
 use crate::lab_kit::settings::setting::{
@@ -58,7 +58,7 @@ impl Config for FlipsConfig {
                 lens: lens!(message),
                 parse: parse_message,
                 format: format_message,
-                control: Control::Text { chars_max: N_CHARACTERS },
+                control: Control::Text { chars_max: N_BYTES },
             },
         )
         .hint(strings::MESSAGE_HINT),
@@ -86,12 +86,11 @@ impl Config for FlipsConfig {
 
 fn parse_message(text: &str) -> Result<u64, String> {
     let text = text.trim();
-    let is_valid =
-        !text.is_empty() && text.len() <= N_CHARACTERS as usize && text.bytes().all(|byte| is_printable(&byte));
+    let is_valid = !text.is_empty() && text.len() <= N_BYTES as usize && text.bytes().all(|byte| is_printable(&byte));
     if !is_valid {
         return Err(format!("expected 1 to 8 ASCII characters (no accents, £, € or emoji), not `{}`", truncate(text)));
     }
-    let bytes = text.bytes().chain(std::iter::repeat(b' ')).take(N_CHARACTERS as usize);
+    let bytes = text.bytes().chain(std::iter::repeat(b' ')).take(N_BYTES as usize);
     Ok(bytes.fold(0, |message, byte| message << 8 | u64::from(byte)))
 }
 

@@ -1,6 +1,6 @@
 //! UI strings of the error-codes lab.
 
-use faultline_model::error_codes::{CheckOutcome, Code, N_CHARACTERS};
+use faultline_model::error_codes::{CheckOutcome, Code, N_BYTES};
 use faultline_model::maths::codes::Fraction;
 
 use super::run::{CodeResult, undetected_error};
@@ -81,10 +81,10 @@ pub fn action(result: &CodeResult) -> String {
 pub fn verdict(outcome: CheckOutcome) -> &'static str {
     match outcome {
         CheckOutcome::Unchanged => "no error",
-        CheckOutcome::Unnoticed => "missed the error",
-        CheckOutcome::Noticed => "error detected",
+        CheckOutcome::Undetected => "missed the error",
+        CheckOutcome::Detected => "error detected",
         CheckOutcome::Repaired => "corrected",
-        CheckOutcome::Misrepaired => "miscorrected",
+        CheckOutcome::Miscorrected => "miscorrected",
     }
 }
 
@@ -106,7 +106,7 @@ pub fn message(message: u64) -> String {
 /// Formats the received message, with an underscore for each lost character.
 pub fn arriving(config: &FlipsConfig) -> String {
     let all = config.arriving().to_be_bytes().map(character);
-    let n = (N_CHARACTERS - u32::from(config.lost)) as usize;
+    let n = (N_BYTES - u32::from(config.lost)) as usize;
     let gaps = std::iter::repeat_n('_', usize::from(config.lost));
     all[..n].iter().copied().chain(gaps).collect::<String>().trim_end().to_owned()
 }
@@ -132,8 +132,8 @@ pub fn bits(n: u32) -> String {
 fn symbol(outcome: CheckOutcome) -> &'static str {
     match outcome {
         CheckOutcome::Unchanged | CheckOutcome::Repaired => "✓",
-        CheckOutcome::Noticed => "!",
-        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "✗",
+        CheckOutcome::Detected => "!",
+        CheckOutcome::Undetected | CheckOutcome::Miscorrected => "✗",
     }
 }
 

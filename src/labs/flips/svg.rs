@@ -1,6 +1,6 @@
 //! SVG of the message as one row of bits per character, next to the comparison that the bank makes for each code.
 
-use faultline_model::error_codes::{CheckOutcome, Code, N_CHARACTERS};
+use faultline_model::error_codes::{CheckOutcome, Code, N_BYTES};
 use yew::prelude::*;
 
 use super::run::{CodeResult, bit_flipped_by_ecc, byte_sum};
@@ -74,7 +74,7 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
     let content = html! {
         <g class="flips-picture">
             { geometry.headings() }
-            { for (0..N_CHARACTERS).map(|at| geometry.character(config, at)) }
+            { for (0..N_BYTES).map(|at| geometry.character(config, at)) }
             <g>{ for flipped_by_ecc.map(|bit| geometry.ecc_mark(bit)) }</g>
             { geometry.totals(config, results, is_asking) }
             <g>{ for parity_sets }</g>
@@ -116,7 +116,7 @@ impl Geometry {
     /// Renders one row: the sent character, its bits and the received character.
     fn character(&self, config: &FlipsConfig, at: u32) -> Html {
         let [sent, arrived] = [config.message, config.arriving()].map(|message| message.to_be_bytes()[at as usize]);
-        let is_lost = at + u32::from(config.lost) >= N_CHARACTERS;
+        let is_lost = at + u32::from(config.lost) >= N_BYTES;
         let y = self.bit_centre(8 * at)[1] + 5;
         html! {
             <g>
@@ -272,7 +272,7 @@ fn has_code(results: &[CodeResult], code: Code) -> bool {
 fn verdict_class(outcome: CheckOutcome) -> &'static str {
     match outcome {
         CheckOutcome::Unchanged | CheckOutcome::Repaired => "start pen",
-        CheckOutcome::Noticed => "start",
-        CheckOutcome::Unnoticed | CheckOutcome::Misrepaired => "start red",
+        CheckOutcome::Detected => "start",
+        CheckOutcome::Undetected | CheckOutcome::Miscorrected => "start red",
     }
 }

@@ -47,7 +47,8 @@ fn patterns_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
         return panel("ways", strings::PATTERNS, vec![hint(strings::ONLY_SHORT)]);
     }
     let line = |result: &CodeResult| {
-        let rates = result.rates.map(|rates| [rates.repaired, rates.noticed, rates.fooled].map(strings::rate));
+        let rates =
+            result.rates.map(|rates| [rates.corrected, rates.detected, rates.silent_corruption].map(strings::rate));
         let cells = std::iter::once(result.code.n_check().to_string()).chain(rates.unwrap_or_default());
         row(strings::code(result.code), cells.collect())
     };

@@ -58,7 +58,7 @@ pub const RESULTS_HEAD: [&str; 3] = ["Measure", "This run", "Formula"];
 pub fn incident(incident: Option<Incident>) -> &'static str {
     let Some(incident) = incident else { return "None" };
     match incident {
-        Incident::Silent => "A node fails",
+        Incident::NodeFailure => "A node fails",
         Incident::Load => "The load spikes",
         Incident::Update => "A rolling update starts",
         Incident::Database => "The database slows down",
@@ -125,12 +125,12 @@ fn recovered_by(run: &Run) -> &'static str {
         return "nobody: not within the run";
     }
     let Some(incident) = run.sole_incident() else {
-        let has_created = outcome.events.iter().any(|event| matches!(event.what, EventKind::Made { .. }));
+        let has_created = outcome.events.iter().any(|event| matches!(event.kind, EventKind::Created { .. }));
         return if has_created { DEPLOYMENT } else { "nobody had to: no pod was replaced" };
     };
     match incident {
-        Incident::Silent if run.fails_empty_node() => "nobody had to: no pod was lost",
-        Incident::Silent => DEPLOYMENT,
+        Incident::NodeFailure if run.fails_empty_node() => "nobody had to: no pod was lost",
+        Incident::NodeFailure => DEPLOYMENT,
         Incident::Load if outcome.equivalent_downtime_ms() == 0 => "nobody had to",
         Incident::Load => "the autoscaler",
         Incident::Update => "the rolling update, which waits for its new pods",
@@ -142,7 +142,7 @@ fn recovered_by(run: &Run) -> &'static str {
 
 /// Returns whether the run ends before a slow database has recovered.
 fn is_still_slow(settings: &Settings) -> bool {
-    settings.trouble == Incident::Database && INCIDENT_S + u32::from(settings.slow_s) >= settings.end_s.into()
+    settings.incident == Incident::Database && INCIDENT_S + u32::from(settings.slow_s) >= settings.end_s.into()
 }
 
 /// Explains why the cluster has not recovered by the end of the run.
@@ -154,8 +154,8 @@ pub fn no_recovery_reason(run: &Run) -> &'static str {
     // The slow version doubles the work per request, which can exceed a pod's CPU limit.
     let is_too_slow = || 2 * settings.busy_permille > 1_000 * u16::from(settings.limit);
     match (incident, settings.version) {
-        (Incident::Silent, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
-        (Incident::Silent, _) => {
+        (Incident::NodeFailure, _) if settings.n_nodes == 1 => ONLY_NODE_DOWN,
+        (Incident::NodeFailure, _) => {
             "The run ends before the lost pods are replaced. You can lengthen it under Settings, Advanced."
         }
         (Incident::Database, _) => {
@@ -231,7 +231,7 @@ fn recovery_verdict(run: &Run) -> VerdictLine {
 fn may_heal_later(run: &Run) -> bool {
     match run.sole_incident() {
         Some(Incident::Database) => true,
-        Some(Incident::Silent) => run.settings.n_nodes > 1,
+        Some(Incident::NodeFailure) => run.settings.n_nodes > 1,
         Some(_) => false,
         None => {
             let last = run.moment(run.settings.end_s.into());
@@ -245,7 +245,7 @@ pub fn results(run: &Run) -> Vec<[String; 3]> {
     let outcome = run.outcome();
     let downtime = seconds_rounded_down(from_ms(outcome.equivalent_downtime_ms()), 1);
     let peak_load = run.moments().filter_map(ClusterMoment::load_percent).max().unwrap_or_default();
-    let n_pods_at_end = outcome.moments.last().map_or(0, |snapshot| snapshot.pods.len());
+    let n_pods_at_end = outcome.snapshots.last().map_or(0, |snapshot| snapshot.pods.len());
     let formulas = Formulas::of(run);
 
     let all = [
@@ -278,7 +278,7 @@ impl Formulas {
 
         let has_autoscaler = settings.target_percent.is_some();
         match run.sole_incident() {
-            Some(Incident::Silent) if !has_autoscaler && settings.n_nodes > 1 => Formulas::of_node_failure(run),
+            Some(Incident::NodeFailure) if !has_autoscaler && settings.n_nodes > 1 => Formulas::of_node_failure(run),
             // The formula leaves out the requests that are sent to pods which are still starting.
             Some(Incident::Load) if !settings.has_readiness && has_autoscaler => Formulas::default(),
             Some(Incident::Load) => Formulas::of_spike(settings),
@@ -290,7 +290,7 @@ impl Formulas {
     fn of_node_failure(run: &Run) -> Formulas {
         let settings = &run.settings;
         // A missing readiness probe matters only once there are replacements.
-        let is_replaced = run.outcome().events.iter().any(|event| matches!(event.what, EventKind::Deleted { .. }));
+        let is_replaced = run.outcome().events.iter().any(|event| matches!(event.kind, EventKind::Evicted { .. }));
         let within_run = Settings { has_readiness: settings.has_readiness || !is_replaced, ..*settings };
         Formulas {
             errors_end: seconds_range(recovery_s(&within_run)),
@@ -331,21 +331,23 @@ pub fn seconds_range([min, max]: [u32; 2]) -> String {
 /// Describes an event for the log.
 pub fn event(kind: &EventKind) -> String {
     match *kind {
-        EventKind::Trouble { trouble: Incident::Silent, node, .. } => {
+        EventKind::Incident { incident: Incident::NodeFailure, node, .. } => {
             format!("node {} fails and stops sending heartbeats", node_label(node.into()))
         }
-        EventKind::Trouble { trouble: Incident::Load, times, .. } => format!("the load rises {times}-fold"),
-        EventKind::DatabaseWell => "the database recovers".to_owned(),
-        EventKind::Noticed { node } => {
+        EventKind::Incident { incident: Incident::Load, times, .. } => format!("the load rises {times}-fold"),
+        EventKind::DatabaseRecovered => "the database recovers".to_owned(),
+        EventKind::NotReady { node } => {
             format!("node {} is marked NotReady and receives no more requests", node_label(node.into()))
         }
-        EventKind::Deleted { node, n } => {
+        EventKind::Evicted { node, n } => {
             format!("Kubernetes evicts {} from node {}", pods(n.into()), node_label(node.into()))
         }
-        EventKind::Scaled { from, to, busy_percent } => {
-            format!("the autoscaler measures {busy_percent}\u{a0}% utilisation and scales from {from} to {to} pods")
+        EventKind::Scaled { from, to, utilisation_percent } => {
+            format!(
+                "the autoscaler measures {utilisation_percent}\u{a0}% utilisation and scales from {from} to {to} pods"
+            )
         }
-        EventKind::Made { n } => format!("Kubernetes schedules {}", pods(n.into())),
+        EventKind::Created { n } => format!("Kubernetes schedules {}", pods(n.into())),
         EventKind::Started { n } => format!("{} finished starting", pods(n.into())),
         _ => kind.to_string(),
     }
@@ -388,7 +390,7 @@ pub fn goal_survivor_load(max: &str, now: Option<u32>) -> ConditionText {
 
 pub fn goal_incident(required: Incident) -> String {
     match required {
-        Incident::Silent => "The node that fails holds at least one pod".to_owned(),
+        Incident::NodeFailure => "The node that fails holds at least one pod".to_owned(),
         _ => format!("Incident: {}", incident(Some(required))),
     }
 }

@@ -101,7 +101,7 @@ pub fn static_view(config: &HealingConfig, viewport: Viewport) -> Html {
 pub fn sidebar_keys(incident: Option<Incident>) -> &'static [&'static str] {
     match incident {
         None => &["busy", "trouble", "ready"],
-        Some(Incident::Silent) => &["busy", "trouble", "grace", "tolerate"],
+        Some(Incident::NodeFailure) => &["busy", "trouble", "grace", "tolerate"],
         Some(Incident::Load) => &["busy", "trouble", "scale"],
         Some(Incident::Update) => &["busy", "trouble", "ready", "missing"],
         Some(Incident::Database) => &["busy", "trouble", "asks"],

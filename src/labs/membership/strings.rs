@@ -179,7 +179,7 @@ fn completeness(views: &MembershipViews) -> VerdictLine {
 
 fn accuracy(views: &MembershipViews) -> VerdictLine {
     let name = "Accuracy: no false positives".to_owned();
-    let Some((first, others)) = views.alarms.split_first() else {
+    let Some((first, others)) = views.false_positives.split_first() else {
         let sentence = "No running server was declared dead.".to_owned();
         return VerdictLine { name, status: VerdictStatus::Holds, sentence, show_at: None };
     };
@@ -213,7 +213,7 @@ pub fn report(config: &MembershipConfig, run: &MembershipRun) -> String {
 }
 
 fn detection_lines(views: &MembershipViews) -> Vec<String> {
-    let mut lines: Vec<String> = views.deaths.iter().map(describe_crash).collect();
+    let mut lines: Vec<String> = views.crashes.iter().map(describe_crash).collect();
     let complete = match views.is_complete() {
         None => "not tested",
         Some(true) => "yes",
@@ -221,7 +221,8 @@ fn detection_lines(views: &MembershipViews) -> Vec<String> {
     };
     lines.push(format!("Every crash known to all: {complete}"));
 
-    let wrong: Vec<String> = views.alarms.iter().map(|false_positive| format!("r{}", false_positive.about)).collect();
+    let wrong: Vec<String> =
+        views.false_positives.iter().map(|false_positive| format!("r{}", false_positive.about)).collect();
     let names = if wrong.is_empty() { String::new() } else { format!(" ({})", wrong.join(", ")) };
     lines.push(format!("Living servers taken for dead: {}{names}", wrong.len()));
 
@@ -233,8 +234,8 @@ fn detection_lines(views: &MembershipViews) -> Vec<String> {
 fn log_lines(recording: &dyn Recording) -> Vec<String> {
     let mut lines = vec!["Log:".to_owned()];
     for event in recording.events() {
-        let is_routine = event.what.message().is_some_and(|message| recording.is_routine(message));
-        if recording.is_told(event) && !is_routine {
+        let is_routine = event.kind.message().is_some_and(|message| recording.is_routine(message));
+        if recording.is_logged(event) && !is_routine {
             lines.push(format!("{:<7} {}", ms(event.at), recording.sentence(event)));
         }
     }
@@ -265,10 +266,10 @@ fn describe_crash(crash: &CrashDetection) -> String {
 /// Describes the mean detection times in a cluster of `n` nodes, with their 95 % confidence intervals.
 pub fn large_cluster(n: u32, means: &Means) -> String {
     let [suspected, declared, known, synchronous] = means.map(|mean| {
-        if mean.half < 0.05 {
+        if mean.half_width < 0.05 {
             format!("{} s", fixed(mean.value, 1))
         } else {
-            format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half, 1))
+            format!("{} s (±{})", fixed(mean.value, 1), fixed(mean.half_width, 1))
         }
     });
     format!(

@@ -16,8 +16,8 @@ pub fn caption(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
 
 /// Says that the message is dead-lettered, or whether the other crash points are as safe as this one. May be empty.
 fn remark(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
-    let is_dead_lettered = run.events.iter().any(|event| event.what == Kind::PutAside);
-    let is_seen_as_duplicate = run.events.iter().any(|event| matches!(event.what, Kind::Known { .. }));
+    let is_dead_lettered = run.events.iter().any(|event| event.kind == Kind::DeadLettered);
+    let is_seen_as_duplicate = run.events.iter().any(|event| matches!(event.kind, Kind::Known { .. }));
     let is_overcharged = run.n_paid > 1;
     let is_wrongly_skipped = run.n_paid == 0 && is_seen_as_duplicate;
     if is_dead_lettered && (is_overcharged || is_wrongly_skipped) {
@@ -31,7 +31,7 @@ fn remark(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
         return String::new();
     }
 
-    let is_ack_in_transaction = plan.tied.is_some_and(|steps| steps.contains(&Step::Confirm));
+    let is_ack_in_transaction = plan.transaction.is_some_and(|steps| steps.contains(&Step::Ack));
     let remark = if runs.iter().any(|other| other.n_paid != 1) {
         " Not every crash point is safe."
     } else if is_ack_in_transaction {
@@ -43,21 +43,21 @@ fn remark(plan: &Plan, runs: &[DeliveryRun], run: &DeliveryRun) -> String {
 }
 
 fn cause_of_one_charge(run: &DeliveryRun) -> &'static str {
-    let has = |kind| run.events.iter().any(|event| event.what == kind);
-    let has_first = |kind| run.events.iter().any(|event| event.server == 0 && event.what == kind);
-    let payer = run.events.iter().find(|event| event.what == Kind::Did(Step::Pay)).map(|event| event.server);
-    if has(Kind::PutAside) && has(Kind::Known { is_error: false }) {
+    let has = |kind| run.events.iter().any(|event| event.kind == kind);
+    let has_first = |kind| run.events.iter().any(|event| event.server == 0 && event.kind == kind);
+    let payer = run.events.iter().find(|event| event.kind == Kind::Did(Step::Pay)).map(|event| event.server);
+    if has(Kind::DeadLettered) && has(Kind::Known { is_error: false }) {
         "later consumers find the key and skip the charge. None of them sends an ack in time, so the message ends up \
          in the [dead-letter queue](term:dead-letter-queue)"
-    } else if has(Kind::PutAside) {
+    } else if has(Kind::DeadLettered) {
         "no ack arrives in time, so the message ends up in the [dead-letter queue](term:dead-letter-queue)"
-    } else if run.events.iter().any(|event| event.what == Kind::Undone && Some(event.server) != payer) {
+    } else if run.events.iter().any(|event| event.kind == Kind::Undone && Some(event.server) != payer) {
         "two consumers have the message at once, and the slower one gives way"
     } else if !has_first(Kind::Did(Step::Pay)) {
         "A never charges her, so the queue redelivers and another consumer does"
     } else if has(Kind::Known { is_error: false }) {
         "the message is redelivered, but the next consumer finds its [key](term:idempotency-key) and skips the charge"
-    } else if has_first(Kind::Did(Step::Confirm)) {
+    } else if has_first(Kind::Did(Step::Ack)) {
         "A charges her, and its ack makes the queue delete the message"
     } else {
         "A charges her, and no later consumer gets that far"
@@ -65,12 +65,12 @@ fn cause_of_one_charge(run: &DeliveryRun) -> &'static str {
 }
 
 fn cause_of_loss(run: &DeliveryRun) -> &'static str {
-    let has = |kind| run.events.iter().any(|event| event.what == kind);
+    let has = |kind| run.events.iter().any(|event| event.kind == kind);
     if has(Kind::Known { is_error: true }) {
         "the error was stored with the key, so the retry only repeats it"
     } else if has(Kind::Known { is_error: false }) {
         "the key was stored first, so the next consumer skips the charge"
-    } else if has(Kind::PutAside) {
+    } else if has(Kind::DeadLettered) {
         "the message ends up in the [dead-letter queue](term:dead-letter-queue)"
     } else {
         "the message was already acknowledged, so it is not redelivered"
@@ -85,8 +85,8 @@ fn cause_of_duplicate(plan: &Plan, run: &DeliveryRun, without_crash: &DeliveryRu
         return "the charge outlasts the visibility timeout, so the message is redelivered to one consumer after another";
     }
 
-    let has_stored_key = run.events.iter().any(|event| event.server == 0 && event.what == Kind::Did(Step::Note));
-    match plan.numbered {
+    let has_stored_key = run.events.iter().any(|event| event.server == 0 && event.kind == Kind::Did(Step::Note));
+    match plan.idempotency_key {
         KeyScope::Nothing => "the message is redelivered and has no [idempotency key](term:idempotency-key)",
         KeyScope::Try => "the redelivered message has a new key, so it looks like a new payment",
         KeyScope::Payment if has_stored_key => "the key has expired by the time the message is redelivered",

@@ -27,7 +27,10 @@ pub fn measures() -> Table<OnceConfig, [DeliveryRun]> {
 
     let transactions: Vec<_> = TRANSACTIONS.iter().map(|(_, steps)| (report::transaction(*steps), *steps)).collect();
     table.choice("not_together", "pay and note", &transactions, |config, _, excluded| {
-        Condition::new(strings::goal_not_transaction(strings::transaction(excluded)), config.plan.tied != excluded)
+        Condition::new(
+            strings::goal_not_transaction(strings::transaction(excluded)),
+            config.plan.transaction != excluded,
+        )
     });
     table
 }

@@ -73,12 +73,12 @@ mod tests {
     #[test]
     fn swapping_cards_moves_all_their_steps() {
         let plan = OnceConfig::default().plan;
-        let (pay, note, done) = (Step::Pay, Step::Note, Step::Confirm);
+        let (pay, note, done) = (Step::Pay, Step::Note, Step::Ack);
         let table = [
             (plan, 0, [note, pay, done]),
             (plan, 1, [pay, done, note]),
-            (Plan { tied: Some([pay, note]), ..plan }, 0, [done, pay, note]),
-            (Plan { numbered: KeyScope::Nothing, ..plan }, 0, [done, pay, note]),
+            (Plan { transaction: Some([pay, note]), ..plan }, 0, [done, pay, note]),
+            (Plan { idempotency_key: KeyScope::Nothing, ..plan }, 0, [done, pay, note]),
         ];
         for (plan, at, expected) in table {
             assert_eq!(swapped(&plan, at), expected, "{plan:?}");

@@ -69,7 +69,7 @@ fn fingerprint(runs: &[DeliveryRun]) -> String {
         hash.word(u64::from(run.n_paid));
         for event in &run.events {
             hash.word(event.at.0);
-            hash.word(u64::from(event.server) << 8 | strings::event_code(event.what));
+            hash.word(u64::from(event.server) << 8 | strings::event_code(event.kind));
         }
     }
     base32_id(hash.finalize())

@@ -43,9 +43,9 @@ fn line(plan: &Plan, run: &DeliveryRun) -> String {
 }
 
 /// Describes an event in one sentence.
-fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
+fn event(plan: &Plan, Event { server: nth, kind, .. }: &Event) -> String {
     let name = server(*nth);
-    match what {
+    match kind {
         DeliveryEventKind::Taken if *nth == 0 => format!("The queue hands the payment to {name}."),
         DeliveryEventKind::Taken => format!("The queue has not heard “done”, and hands the payment to {name}."),
         DeliveryEventKind::Known { is_error: false } => {
@@ -56,14 +56,14 @@ fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
         }
         DeliveryEventKind::Did(Step::Pay) => format!("{name} takes 80 from Ana."),
         DeliveryEventKind::Did(Step::Note) => format!("{name} notes the number."),
-        DeliveryEventKind::Did(Step::Confirm) => format!("{name} tells the queue: “done”."),
+        DeliveryEventKind::Did(Step::Ack) => format!("{name} tells the queue: “done”."),
         DeliveryEventKind::Failed => format!("{name} tries to take the money, and gets an error."),
-        DeliveryEventKind::Undone if plan.tied.is_some() => {
+        DeliveryEventKind::Undone if plan.transaction.is_some() => {
             format!("Another server was quicker, so the transaction of {name} is undone.")
         }
         DeliveryEventKind::Undone => format!("{name} finds that another server has noted the number."),
         DeliveryEventKind::Crashed { before } => format!("{name} crashes before {}.", unit(&plan.units()[*before])),
-        DeliveryEventKind::PutAside => {
+        DeliveryEventKind::DeadLettered => {
             "The queue gives up and puts the payment aside. A person must look at it.".to_owned()
         }
     }

@@ -12,13 +12,13 @@ use crate::platform::query::truncate;
 use crate::platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
 
 /// Processing steps with their names in the query string.
-pub const STEPS: Choices<Step> = &[("pay", Step::Pay), ("note", Step::Note), ("done", Step::Confirm)];
+pub const STEPS: Choices<Step> = &[("pay", Step::Pay), ("note", Step::Note), ("done", Step::Ack)];
 /// Pairs of steps that can form a transaction, with their names in the query string.
 pub const TRANSACTIONS: Choices<Option<[Step; 2]>> = &[
     ("off", None),
     ("pay-note", Some([Step::Pay, Step::Note])),
-    ("pay-done", Some([Step::Pay, Step::Confirm])),
-    ("note-done", Some([Step::Note, Step::Confirm])),
+    ("pay-done", Some([Step::Pay, Step::Ack])),
+    ("note-done", Some([Step::Note, Step::Ack])),
 ];
 const KEY_SCOPES: Choices<KeyScope> =
     &[("payment", KeyScope::Payment), ("try", KeyScope::Try), ("none", KeyScope::Nothing)];
@@ -43,14 +43,14 @@ pub struct OnceConfig {
 impl Default for OnceConfig {
     fn default() -> Self {
         let plan = Plan {
-            order: [Step::Pay, Step::Note, Step::Confirm],
-            tied: None,
-            numbered: KeyScope::Payment,
+            order: [Step::Pay, Step::Note, Step::Ack],
+            transaction: None,
+            idempotency_key: KeyScope::Payment,
             first_try: FirstTry::Works,
-            hidden: Tick::from_secs(30),
+            visibility_timeout: Tick::from_secs(30),
             tries_max: 5,
             work: Tick::from_millis(100),
-            kept: Some(Tick::DAY),
+            ttl: Some(Tick::DAY),
             crashes: 1,
         };
         OnceConfig { plan, loss: 10, row: 0, trace: None }
@@ -86,12 +86,12 @@ impl Config for OnceConfig {
         row(
             "tie",
             strings::TRANSACTION_LABEL,
-            &ChoiceSetting { lens: lens!(plan.tied), choices: TRANSACTIONS, name: strings::transaction },
+            &ChoiceSetting { lens: lens!(plan.transaction), choices: TRANSACTIONS, name: strings::transaction },
         ),
         row(
             "number",
             strings::KEY_SCOPE_LABEL,
-            &ChoiceSetting { lens: lens!(plan.numbered), choices: KEY_SCOPES, name: strings::key_scope },
+            &ChoiceSetting { lens: lens!(plan.idempotency_key), choices: KEY_SCOPES, name: strings::key_scope },
         ),
         row(
             "error",
@@ -101,7 +101,7 @@ impl Config for OnceConfig {
         row(
             "wait",
             strings::VISIBILITY_TIMEOUT_LABEL,
-            &DurationSetting { lens: lens!(plan.hidden), min: Tick::SECOND, max: VISIBILITY_TIMEOUT_MAX },
+            &DurationSetting { lens: lens!(plan.visibility_timeout), min: Tick::SECOND, max: VISIBILITY_TIMEOUT_MAX },
         )
         .hint(strings::VISIBILITY_TIMEOUT_HINT),
         row(
@@ -113,7 +113,7 @@ impl Config for OnceConfig {
             "keep",
             strings::RETENTION_LABEL,
             &TextSetting {
-                lens: lens!(plan.kept),
+                lens: lens!(plan.ttl),
                 parse: parse_retention,
                 format: format_retention,
                 control: DURATION_FIELD,

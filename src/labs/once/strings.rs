@@ -82,7 +82,7 @@ pub fn step_name(step: Step) -> &'static str {
     match step {
         Step::Pay => "charge",
         Step::Note => "store key",
-        Step::Confirm => "ack",
+        Step::Ack => "ack",
     }
 }
 
@@ -153,9 +153,9 @@ fn worst(runs: &[DeliveryRun]) -> String {
 }
 
 /// Describes an event in one sentence.
-pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
+pub fn event(plan: &Plan, Event { server: nth, kind, .. }: &Event) -> String {
     let name = server(*nth);
-    match what {
+    match kind {
         DeliveryEventKind::Taken if *nth == 0 => format!("The queue delivers the message to {name}."),
         DeliveryEventKind::Taken => {
             format!("The visibility timeout expires, so the queue redelivers the message to {name}.")
@@ -168,14 +168,14 @@ pub fn event(plan: &Plan, Event { server: nth, what, .. }: &Event) -> String {
         }
         DeliveryEventKind::Did(Step::Pay) => format!("{name} charges Ana £80."),
         DeliveryEventKind::Did(Step::Note) => format!("{name} stores the key."),
-        DeliveryEventKind::Did(Step::Confirm) => format!("{name} acknowledges the message."),
+        DeliveryEventKind::Did(Step::Ack) => format!("{name} acknowledges the message."),
         DeliveryEventKind::Failed => format!("{name} tries to charge Ana, but the charge fails."),
-        DeliveryEventKind::Undone if plan.tied.is_some() => {
+        DeliveryEventKind::Undone if plan.transaction.is_some() => {
             format!("Another consumer committed first, so {name}’s transaction is rolled back.")
         }
         DeliveryEventKind::Undone => format!("{name} finds that another consumer has already stored the key."),
         DeliveryEventKind::Crashed { before } => format!("{name} crashes before “{}”.", unit(&plan.units()[*before])),
-        DeliveryEventKind::PutAside => {
+        DeliveryEventKind::DeadLettered => {
             "The queue moves the message to the dead-letter queue for someone to inspect.".to_owned()
         }
     }
@@ -189,7 +189,7 @@ pub fn event_code(kind: DeliveryEventKind) -> u64 {
         DeliveryEventKind::Did(step) => 3 + step as u64,
         DeliveryEventKind::Failed => 6,
         DeliveryEventKind::Undone => 7,
-        DeliveryEventKind::PutAside => 8,
+        DeliveryEventKind::DeadLettered => 8,
         DeliveryEventKind::Crashed { before } => 9 + before as u64,
     }
 }
@@ -200,8 +200,8 @@ pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
 }
 
 /// Formats the worst outcome of a crash under the given step order and transaction.
-pub fn worst_of(plan: &Plan, order: [Step; 3], tied: Option<[Step; 2]>) -> String {
-    worst(&table(&Plan { order, tied, crashes: plan.crashes.max(1), ..*plan }))
+pub fn worst_of(plan: &Plan, order: [Step; 3], transaction: Option<[Step; 2]>) -> String {
+    worst(&table(&Plan { order, transaction, crashes: plan.crashes.max(1), ..*plan }))
 }
 
 /// Counts the orderings of non-transactional steps that always charge exactly once.

@@ -88,7 +88,7 @@ fn step_time(consumer: &ConsumerVm, step: Step) -> Option<i32> {
 
 /// Returns when a consumer's ack reaches the queue.
 fn ack_time(consumer: &ConsumerVm) -> Option<i32> {
-    if consumer.is_ack_late { Some(LATE_ACK) } else { step_time(consumer, Step::Confirm) }
+    if consumer.is_ack_late { Some(LATE_ACK) } else { step_time(consumer, Step::Ack) }
 }
 
 /// Returns when the message leaves the queue, unless that is hidden.
@@ -290,7 +290,7 @@ impl Frame {
                 Some(self.write(time, if tone == Tone::Red { Tone::Bad } else { Tone::Wash }, "−£80"))
             }
             Step::Note => consumer.record.as_ref().map(|record| self.write(time, Tone::Wash, record)),
-            Step::Confirm if is_done => Some(self.ack(time, consumer)),
+            Step::Ack if is_done => Some(self.ack(time, consumer)),
             _ => None,
         };
 

@@ -60,7 +60,7 @@ pub fn render_tabs(props: &OnceTabProps) -> Html {
 /// Renders the run in which an idempotent consumer skips a duplicate.
 fn main_idea_tab(is_narrow: bool) -> Html {
     let mut config = OnceConfig { row: 2, ..OnceConfig::default() };
-    config.plan.tied = Some([Step::Pay, Step::Note]);
+    config.plan.transaction = Some([Step::Pay, Step::Note]);
     main_idea(Chapter {
         part: "",
         title: strings::MAIN_IDEA,
@@ -75,7 +75,7 @@ fn guarantees_tab(props: &OnceTabProps) -> Html {
     let plan = Plan { crashes: props.session.config.plan.crashes.max(1), ..props.session.config.plan };
     let runs = runs_of(&plan);
     let describe = |run: &&DeliveryRun| {
-        let is_parked = run.n_paid == 0 && run.events.iter().any(|event| event.what == DeliveryEventKind::PutAside);
+        let is_parked = run.n_paid == 0 && run.events.iter().any(|event| event.kind == DeliveryEventKind::DeadLettered);
         strings::line(&plan, run) + if is_parked { ", until someone takes it from the dead-letter queue" } else { "" }
     };
     let all = strings::guarantees(&runs).map(|(name, violations)| (name, violations.first().map(describe)));
@@ -113,11 +113,12 @@ fn event_log_tab(props: &OnceTabProps) -> Html {
 /// Renders the worst outcome of every combination of step order and transaction.
 fn orders_tab(plan: &Plan) -> Html {
     let line = |order| {
-        let worst = |(_, tied): &(&str, _)| strings::worst_of(plan, order, *tied);
+        let worst = |(_, transaction): &(&str, _)| strings::worst_of(plan, order, *transaction);
         row(order.map(strings::step_name).join(", "), TRANSACTIONS.iter().map(worst).collect())
     };
-    let columns: Vec<&str> =
-        std::iter::once("Ordering").chain(TRANSACTIONS.iter().map(|(_, tied)| strings::transaction(*tied))).collect();
+    let columns: Vec<&str> = std::iter::once("Ordering")
+        .chain(TRANSACTIONS.iter().map(|(_, transaction)| strings::transaction(*transaction)))
+        .collect();
     panel(
         "orders",
         strings::ORDERS,

@@ -108,11 +108,11 @@ impl PictureVm {
         let last_consumer = events.iter().map(|event| event.server).max().unwrap_or_default();
         let n_charges_between = events
             .iter()
-            .filter(|event| (1..last_consumer).contains(&event.server) && event.what == Kind::Did(Step::Pay))
+            .filter(|event| (1..last_consumer).contains(&event.server) && event.kind == Kind::Did(Step::Pay))
             .count();
-        let removal = events.iter().find_map(|event| match event.what {
-            Kind::Did(Step::Confirm) => Some(Removal::Ack(event.server)),
-            Kind::PutAside => Some(Removal::DeadLetter),
+        let removal = events.iter().find_map(|event| match event.kind {
+            Kind::Did(Step::Ack) => Some(Removal::Ack(event.server)),
+            Kind::DeadLettered => Some(Removal::DeadLetter),
             _ => None,
         });
 
@@ -130,7 +130,7 @@ impl PictureVm {
             note: strings::consumers_between(last_consumer, n_charges_between as u8),
             // Only single steps precede it, so the indices of unit and step agree.
             transaction: plan.units().iter().position(|unit| unit.len() > 1),
-            visibility_timeout: plan.hidden.to_string(),
+            visibility_timeout: plan.visibility_timeout.to_string(),
             removal,
             n_paid: shows_outcome.then_some(run.n_paid),
             chosen,
@@ -146,7 +146,7 @@ fn shown_events(run: &DeliveryRun, reveal: Reveal) -> &[Event] {
         Reveal::Everything => &run.events,
         Reveal::UpToCrash => {
             let mut before_redelivery = run.events.iter().take_while(|event| event.server == 0);
-            let crash = before_redelivery.position(|event| matches!(event.what, Kind::Crashed { .. }));
+            let crash = before_redelivery.position(|event| matches!(event.kind, Kind::Crashed { .. }));
             &run.events[..=crash.unwrap_or_default()]
         }
         Reveal::PlanOnly => &run.events[..1],
@@ -204,7 +204,7 @@ struct Delivery<'a> {
 
 impl Delivery<'_> {
     fn position(&self, server: u8, kind: Kind) -> Option<usize> {
-        self.events.iter().position(|event| event.server == server && event.what == kind)
+        self.events.iter().position(|event| event.server == server && event.kind == kind)
     }
 
     fn has(&self, kind: Kind) -> bool {
@@ -236,12 +236,12 @@ impl Delivery<'_> {
     }
 
     fn is_first_to_charge(&self) -> bool {
-        let first_charge = self.events.iter().find(|event| event.what == Kind::Did(Step::Pay));
+        let first_charge = self.events.iter().find(|event| event.kind == Kind::Did(Step::Pay));
         first_charge.is_some_and(|event| event.server == self.index)
     }
 
     fn lookup(&self) -> Option<Lookup> {
-        if self.index == 0 || self.plan.numbered == KeyScope::Nothing {
+        if self.index == 0 || self.plan.idempotency_key == KeyScope::Nothing {
             None
         } else if self.has(Kind::Known { is_error: false }) {
             Some(Lookup::Found)
@@ -254,16 +254,17 @@ impl Delivery<'_> {
 
     fn record(&self) -> Option<String> {
         if self.has(Kind::Did(Step::Note)) {
-            return Some(strings::key(self.plan.numbered, self.index));
+            return Some(strings::key(self.plan.idempotency_key, self.index));
         }
 
-        let stores_errors = self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.numbered != KeyScope::Nothing;
+        let stores_errors =
+            self.plan.first_try == FirstTry::FailsAndIsNoted && self.plan.idempotency_key != KeyScope::Nothing;
         (stores_errors && self.has(Kind::Failed)).then(|| "error".to_owned())
     }
 
     fn is_ack_late(&self) -> bool {
         let redelivery = self.position(self.index + 1, Kind::Taken);
-        let ack = self.position(self.index, Kind::Did(Step::Confirm));
+        let ack = self.position(self.index, Kind::Did(Step::Ack));
         redelivery.zip(ack).is_some_and(|(redelivery, ack)| ack > redelivery)
     }
 }

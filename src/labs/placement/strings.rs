@@ -391,7 +391,7 @@ pub fn request_name(run: &PlacementRun, kind: QueryKind) -> &'static str {
 /// Returns a fan-out cell: the nodes queried, and then the shards and keys read.
 pub fn fan_out_cell(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) -> (String, String) {
     let fan_out = run.fan_out(outcome, kind);
-    let shards = pluralise_large(u64::from(fan_out.asked.end - fan_out.asked.start), "shard");
+    let shards = pluralise_large(u64::from(fan_out.queried.end - fan_out.queried.start), "shard");
     let nodes = pluralise_large(run.n_nodes_queried(outcome, kind) as u64, "server");
     (nodes, format!("{shards}, {} read", pluralise_large(fan_out.n_read(), "key")))
 }
@@ -415,7 +415,7 @@ fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
         request_name(run, kind),
         reported_strategy(outcome.strategy),
         pluralise_large(run.n_nodes_queried(outcome, kind) as u64, "server"),
-        pluralise_large(u64::from(fan_out.asked.end - fan_out.asked.start), "shard"),
+        pluralise_large(u64::from(fan_out.queried.end - fan_out.queried.start), "shard"),
         pluralise_large(fan_out.n_read(), "key"),
         format_thousands(fan_out.n_returned.into())
     )
@@ -423,7 +423,7 @@ fn fan_out_line(run: &PlacementRun, outcome: &StrategyOutcome, kind: QueryKind) 
 
 /// Describes the shards and nodes, with the weights if they differ.
 fn cluster_line(run: &PlacementRun) -> String {
-    let n_shards = run.placed.placer.n_shards();
+    let n_shards = run.placed.partitioner.n_shards();
     let weights = run.nodes.weights();
     let mut text =
         format!("{} on {}", pluralise_large(n_shards.into(), "shard"), pluralise_large(weights.len() as u64, "server"));
@@ -591,7 +591,7 @@ pub fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -
 /// Summarises an import: its rows, errors and duplicates.
 pub fn import_summary(imported: &ImportedKeys) -> String {
     let bad: Vec<String> =
-        imported.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.fault)).collect();
+        imported.bad.iter().take(3).map(|bad| format!("; line {}: {}", bad.line, bad.error)).collect();
     format!(
         "Rows: {}, of which {} could not be used and {} had a key that came before{}",
         format_thousands(imported.n_rows.into()),

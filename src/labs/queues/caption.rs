@@ -40,7 +40,7 @@ fn target_verdict(run: &QueuesRun, target: Tick) -> String {
 fn cause_of_waits(run: &QueuesRun) -> &'static str {
     let setup = &run.setup;
     let has_waits = run.outcome.n_waited > 0;
-    if setup.work == ServiceTimeDist::Uneven && has_waits {
+    if setup.service_time_distribution == ServiceTimeDist::Hyperexponential && has_waits {
         " A few very slow requests hold up the rest."
     } else if setup.n_queues > 1 {
         " A request can wait while another server is idle."
@@ -69,8 +69,8 @@ pub fn working(run: &QueuesRun) -> Vec<String> {
     let lambda = decimal(rate, if rate < 1.0 { 4 } else { 2 });
     let s = format::response_time(service);
     let r = format::response_time(response);
-    let first = match (n, setup.work) {
-        (1, ServiceTimeDist::Random) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
+    let first = match (n, setup.service_time_distribution) {
+        (1, ServiceTimeDist::Exponential) => format!("M/M/1: R = {s} / (1 − {}) = {r}", decimal(rho, 3)),
         _ => format!("Utilisation: {lambda}/s × {s} / {n} = {}\u{a0}%", utilisation(run)),
     };
 
@@ -127,7 +127,12 @@ mod tests {
 
     #[test]
     fn slow_requests_hold_up_nobody_while_servers_are_free() {
-        let config = QueuesConfig { n: 50, busy: 10, work: ServiceTimeDist::Uneven, ..QueuesConfig::default() };
+        let config = QueuesConfig {
+            n: 50,
+            busy: 10,
+            service_time_distribution: ServiceTimeDist::Hyperexponential,
+            ..QueuesConfig::default()
+        };
         let text = caption(&QueuesRun::compute(&config), None);
         assert!(text.contains("hardly any wait") && !text.contains("hold up"), "{text}");
     }

@@ -56,7 +56,8 @@ fn tail_plot(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let point = |time: Tick, share: f64| (time.0 as f64 / MS, share * 100.0);
 
     let closed = run.closed_form.as_ref().ok();
-    let exact: Option<Vec<(f64, f64)>> = samples().map(|time| Some(point(time, closed?.slower(time)?))).collect();
+    let exact: Option<Vec<(f64, f64)>> =
+        samples().map(|time| Some(point(time, closed?.tail_probability(time)?))).collect();
     let simulated = samples().map(|time| point(time, f64::from(times.slower_ppm(time)) / 1e6)).collect();
     let exact = exact.map(|points| series(strings::FORMULA, points));
 
@@ -75,7 +76,7 @@ fn tail_plot(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
 /// Renders the number of requests in the system over time.
 pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
     let seconds = |time: Tick| time.0 as f64 / Tick::SECOND.0 as f64;
-    let points: Vec<(f64, f64)> = run.outcome.moments.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
+    let points: Vec<(f64, f64)> = run.outcome.samples.iter().map(|(at, n)| (seconds(*at), f64::from(*n))).collect();
     let y_max = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
     let spec = Chart {
         description: strings::stability_sentence(run),

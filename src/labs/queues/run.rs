@@ -62,7 +62,7 @@ impl Job for QueuesJob {
 
 /// Returns the mean response time. It always exists, because there are always ten batches.
 fn mean_of(outcome: &QueueOutcome) -> Mean {
-    mean_response(outcome).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+    mean_response(outcome).unwrap_or(Mean { value: 0.0, half_width: 0.0, n: 0 })
 }
 
 thread_local! {
@@ -95,11 +95,11 @@ impl QueuesRun {
     /// Returns the highest utilisation, in whole per cent, at which the 99th percentile is within `slo`. Returns `None`
     /// if there is no closed form.
     pub fn max_utilisation(&self, slo: Tick) -> Option<u16> {
-        let meets_slo = |busy_percent: &u16| {
-            let closed = closed_form(&Setup { busy_percent: *busy_percent, ..self.setup }).ok();
-            closed.and_then(|closed| closed.slower(slo)).is_some_and(|slower| slower <= 0.01)
+        let meets_slo = |&utilisation_percent: &u16| {
+            let closed = closed_form(&Setup { utilisation_percent, ..self.setup }).ok();
+            closed.and_then(|closed| closed.tail_probability(slo)).is_some_and(|slower| slower <= 0.01)
         };
-        closed_form(&Setup { busy_percent: 1, ..self.setup }).ok()?.slower(slo)?;
+        closed_form(&Setup { utilisation_percent: 1, ..self.setup }).ok()?.tail_probability(slo)?;
         Some((1..100).take_while(meets_slo).last().unwrap_or_default())
     }
 }
@@ -108,7 +108,7 @@ impl QueuesRun {
 /// capacity: a queue per server, one shared queue, and one server as fast as all together.
 pub fn arrangement_means(&Workload { setup, rate, .. }: &Workload) -> [Option<f64>; 3] {
     let n = setup.n_queues * setup.n_servers;
-    let base = Setup { slowness: 1, rule: BalancingPolicy::Random, ..setup };
+    let base = Setup { slowness: 1, policy: BalancingPolicy::Random, ..setup };
     let fast = Tick((setup.service.0 / u64::from(n)).max(1));
     let setups = [
         Setup { n_queues: n, n_servers: 1, ..base },
@@ -127,7 +127,7 @@ pub struct LoadSweep {
 impl LoadSweep {
     /// Returns what a sweep of this configuration depends on, which excludes its utilisation.
     pub fn key(config: &QueuesConfig) -> Setup {
-        Setup { busy_percent: 0, n_requests: config.n_requests.min(SAMPLED_MAX), ..config.setup() }
+        Setup { utilisation_percent: 0, n_requests: config.n_requests.min(SAMPLED_MAX), ..config.setup() }
     }
 
     /// Runs the job to completion, and caches the result as [`QueuesRun::compute`] does.
@@ -153,10 +153,10 @@ impl Job for SweepJob {
     type Output = LoadSweep;
 
     fn advance(&mut self, units: u32) -> Option<LoadSweep> {
-        let Some(&busy_percent) = LOADS.get(self.runs.len()) else {
+        let Some(&utilisation_percent) = LOADS.get(self.runs.len()) else {
             return Some(LoadSweep { runs: std::mem::take(&mut self.runs) });
         };
-        let setup = Setup { busy_percent, ..self.setup };
+        let setup = Setup { utilisation_percent, ..self.setup };
         let current = self.current.get_or_insert_with(|| QueuesJob::new(setup.into()));
         if let Some(run) = current.advance(units) {
             self.runs.push(run);
@@ -179,9 +179,12 @@ mod tests {
         let config = QueuesConfig { n: 3, ..QueuesConfig::default() };
         let sweep = LoadSweep::compute(&config);
         assert_eq!(sweep.runs.len(), LOADS.len());
-        for (busy_percent, QueuesRun { mean, .. }) in LOADS.into_iter().zip(&sweep.runs) {
-            let exact = closed_form(&Setup { busy_percent, ..config.setup() }).expect("Erlang").mean_us();
-            assert!((mean.value - exact).abs() < 2.0 * mean.half, "{busy_percent} %: {mean:?} against {exact}");
+        for (utilisation_percent, QueuesRun { mean, .. }) in LOADS.into_iter().zip(&sweep.runs) {
+            let exact = closed_form(&Setup { utilisation_percent, ..config.setup() }).expect("Erlang").mean_us();
+            assert!(
+                (mean.value - exact).abs() < 2.0 * mean.half_width,
+                "{utilisation_percent} %: {mean:?} against {exact}"
+            );
         }
         assert!(sweep.runs.contains(&QueuesRun::compute(&config)));
     }

@@ -64,7 +64,7 @@ pub struct QueuesConfig {
     pub n: u16,
     pub queueing: Queueing,
     /// Distribution of service times.
-    pub work: ServiceTimeDist,
+    pub service_time_distribution: ServiceTimeDist,
     /// Mean service time of a request.
     pub service: Tick,
     /// Service-time multiplier of the one slow server.
@@ -95,7 +95,7 @@ impl Default for QueuesConfig {
             arrivals: None,
             n: 1,
             queueing: Queueing::Shared,
-            work: ServiceTimeDist::Random,
+            service_time_distribution: ServiceTimeDist::Exponential,
             service: Tick::from_millis(100),
             slowness: 1,
             slo: Tick::SECOND,
@@ -117,9 +117,13 @@ impl QueuesConfig {
         Setup {
             n_queues,
             n_servers,
-            rule: if self.queueing == Queueing::RoundRobin { BalancingPolicy::Turns } else { BalancingPolicy::Random },
-            busy_percent: self.busy,
-            work: self.work,
+            policy: if self.queueing == Queueing::RoundRobin {
+                BalancingPolicy::RoundRobin
+            } else {
+                BalancingPolicy::Random
+            },
+            utilisation_percent: self.busy,
+            service_time_distribution: self.service_time_distribution,
             service: self.service,
             slowness: self.slowness,
             n_requests: self.n_requests,
@@ -151,7 +155,7 @@ impl QueueConfig for QueuesConfig {
         set: |config, arrivals| (config.busy, config.arrivals) = (BUSY_DEFAULT, arrivals),
     };
     const SERVICE: Lens<Self, Tick> = lens!(service);
-    const WORK: Lens<Self, ServiceTimeDist> = lens!(work);
+    const WORK: Lens<Self, ServiceTimeDist> = lens!(service_time_distribution);
 }
 
 const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {

@@ -101,10 +101,10 @@ fn servers(n: u16) -> String {
 
 /// Names the kind of queue, in Kendall's notation where that applies.
 pub fn queue_kind(setup: &Setup) -> String {
-    let service = match setup.work {
-        ServiceTimeDist::Even => 'D',
-        ServiceTimeDist::Random => 'M',
-        ServiceTimeDist::Uneven => 'G',
+    let service = match setup.service_time_distribution {
+        ServiceTimeDist::Deterministic => 'D',
+        ServiceTimeDist::Exponential => 'M',
+        ServiceTimeDist::Hyperexponential => 'G',
     };
     match setup.n_queues {
         1 if setup.slowness == 1 => format!("M/{service}/{}", setup.n_servers),
@@ -156,7 +156,11 @@ pub const PERCENTILES: [(u32, &str); 4] =
 
 /// Formats the confidence interval of a mean.
 fn interval(mean: Mean) -> String {
-    format!("{} to {}", significant_ms((mean.value - mean.half).max(0.0)), significant_ms(mean.value + mean.half))
+    format!(
+        "{} to {}",
+        significant_ms((mean.value - mean.half_width).max(0.0)),
+        significant_ms(mean.value + mean.half_width)
+    )
 }
 
 pub fn arrangement_names(n: u16) -> [String; 3] {
@@ -246,16 +250,16 @@ fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
 /// Compares the closed form with the simulation. It tolerates twice the confidence interval, because about 5 % of seeds
 /// fall just outside it.
 fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
-    let Mean { value, half, .. } = run.mean;
+    let Mean { value, half_width, .. } = run.mean;
     let closed = match &run.closed_form {
         Ok(closed) => closed.mean_us(),
         Err(reason) => return (VerdictStatus::NotTested, format!("No formula: {reason}.")),
     };
 
     let difference = (closed - value).abs();
-    let position = if difference <= half {
+    let position = if difference <= half_width {
         "inside"
-    } else if difference <= 2.0 * half {
+    } else if difference <= 2.0 * half_width {
         "just outside, as it does for about 5 % of seeds"
     } else {
         "outside"
@@ -266,7 +270,7 @@ fn agreement(run: &QueuesRun) -> (VerdictStatus, String) {
         significant_ms(value),
         interval(run.mean),
     );
-    (if difference <= 2.0 * half { VerdictStatus::Holds } else { VerdictStatus::Violated }, sentence)
+    (if difference <= 2.0 * half_width { VerdictStatus::Holds } else { VerdictStatus::Violated }, sentence)
 }
 
 // --- Report
@@ -300,9 +304,9 @@ pub fn report(config: &QueuesConfig, run: &QueuesRun) -> String {
 fn setup_line(run: &QueuesRun) -> String {
     let setup = &run.setup;
     let n = setup.n_queues * setup.n_servers;
-    let queues = match (setup.n_queues, setup.rule) {
+    let queues = match (setup.n_queues, setup.policy) {
         (1, _) => "one queue",
-        (_, BalancingPolicy::Turns) => "a queue each, by turns",
+        (_, BalancingPolicy::RoundRobin) => "a queue each, by turns",
         (_, _) => "a queue each, by chance",
     };
     let slow = if setup.slowness > 1 { format!(", one takes {} times as long", setup.slowness) } else { String::new() };
@@ -310,7 +314,7 @@ fn setup_line(run: &QueuesRun) -> String {
         "{}, {} % busy, {queues}{slow}; work: {}, {} on average",
         servers(n),
         utilisation(run),
-        report_work(setup.work),
+        report_work(setup.service_time_distribution),
         time_in_ms(setup.service),
     )
 }
@@ -344,17 +348,17 @@ fn formula_lines(run: &QueuesRun) -> Vec<String> {
     lines.extend(percentiles.map(|all| format!("Formula: {}", all.join(", "))));
     lines.push(format!(
         "Formula: {} have to wait, {} requests are there",
-        format::percent(closed.waits(), 1),
-        fixed(closed.present(), 2)
+        format::percent(closed.wait_probability(), 1),
+        fixed(closed.mean_in_system(), 2)
     ));
     lines
 }
 
 fn report_work(work: ServiceTimeDist) -> &'static str {
     match work {
-        ServiceTimeDist::Even => "always the same",
-        ServiceTimeDist::Random => "random",
-        ServiceTimeDist::Uneven => "very uneven: a few need very much",
+        ServiceTimeDist::Deterministic => "always the same",
+        ServiceTimeDist::Exponential => "random",
+        ServiceTimeDist::Hyperexponential => "very uneven: a few need very much",
     }
 }
 

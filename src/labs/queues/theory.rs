@@ -15,7 +15,8 @@ const UTILISATIONS: [u16; 4] = [60, 80, 90, 95];
 pub fn theory(config: &QueuesConfig) -> Html {
     let own_permille = config.example.is_none().then(|| config.workload().busy_permille());
     let service = config.service;
-    let bars = UTILISATIONS.into_iter().filter_map(|busy_percent| bar(busy_percent, service, own_permille));
+    let bars =
+        UTILISATIONS.into_iter().filter_map(|utilisation_percent| bar(utilisation_percent, service, own_permille));
 
     main_idea(Chapter {
         part: "",
@@ -38,10 +39,14 @@ pub fn theory(config: &QueuesConfig) -> Html {
 }
 
 /// Returns the bar of the mean response time at one utilisation, highlighted if that is the student's own.
-fn bar(busy_percent: u16, service: Tick, own_permille: Option<u64>) -> Option<NamedBar> {
-    let setup = Setup { busy_percent, service, ..Setup::DEFAULT };
+fn bar(utilisation_percent: u16, service: Tick, own_permille: Option<u64>) -> Option<NamedBar> {
+    let setup = Setup { utilisation_percent, service, ..Setup::DEFAULT };
     let mean = closed_form(&setup).ok()?.mean_us();
-    let name = format!("{} busy, {} idle", with_percent_sign(busy_percent), with_percent_sign(100 - busy_percent));
-    let class = if Some(u64::from(busy_percent) * 10) == own_permille { "own" } else { "" };
+    let name = format!(
+        "{} busy, {} idle",
+        with_percent_sign(utilisation_percent),
+        with_percent_sign(100 - utilisation_percent)
+    );
+    let class = if Some(u64::from(utilisation_percent) * 10) == own_permille { "own" } else { "" };
     Some(NamedBar { name, length: mean, value: response_time(mean), class })
 }

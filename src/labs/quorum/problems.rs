@@ -154,7 +154,7 @@ fn ask(config: &QuorumConfig) -> Posed {
     parts.extend(write_availability(&config, &system));
 
     let has_faults =
-        config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Crash(_) | Action::Partition(_)));
+        config.scenario.steps.iter().any(|step| matches!(step.action, Action::Crash(_) | Action::Partition(_)));
     let drawn = config.clone();
     Ok(Problem {
         statement: statement(&config),

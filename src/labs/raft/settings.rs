@@ -96,7 +96,7 @@ impl RaftConfig {
         Raft {
             n: self.servers,
             heartbeat: self.heartbeat,
-            timeout: (self.election_timeout, self.election_timeout + self.election_jitter),
+            election_timeout: (self.election_timeout, self.election_timeout + self.election_jitter),
             rules: self.rules,
             has_pre_vote: self.has_pre_vote,
             bystander: self.bystander,
@@ -153,7 +153,7 @@ impl RaftConfig {
             n_replicas: self.servers,
             n_clients: n_clients(&self.scenario.steps, 2),
             network,
-            patience: CLIENT_TIMEOUT,
+            client_timeout: CLIENT_TIMEOUT,
             routing: Routing::Own,
             // Leave time for an election after the last step, and for its consequences.
             settle: self.election_timeout + self.election_jitter + Tick::from_millis(100),
@@ -207,11 +207,11 @@ impl Config for RaftConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         live_params::live_setting(),
-        rule!("newest", strings::RULE_NEWEST_LOG, NewestLog),
+        rule!("newest", strings::RULE_NEWEST_LOG, ElectionRestriction),
         rule!("first", strings::RULE_COMMIT_FIRST, CommitFirst),
-        rule!("log", strings::RULE_KEEP_LOG, KeepLog),
-        rule!("vote", strings::RULE_KEEP_VOTE, KeepVote),
-        rule!("match", strings::RULE_MATCHING, Matching),
+        rule!("log", strings::RULE_KEEP_LOG, PersistLog),
+        rule!("vote", strings::RULE_KEEP_VOTE, PersistVote),
+        rule!("match", strings::RULE_MATCHING, LogMatching),
         rule!("majority", strings::RULE_MAJORITY, Majority),
         rule!("own", strings::RULE_OWN_TERM, OwnTerm),
         row(

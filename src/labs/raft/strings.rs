@@ -1,6 +1,6 @@
 //! UI strings of the Raft lab.
 
-use faultline_model::maths::confidence::Share;
+use faultline_model::maths::confidence::Proportion;
 use faultline_model::maths::election::{kth_answer, uncontested_probability};
 use faultline_model::maths::latency::{Latency, Leg};
 use faultline_model::tick::Tick;
@@ -61,7 +61,7 @@ pub fn bystander(server: Option<u8>) -> &'static str {
 }
 
 /// Summarises the trials: the percentage of runs that lost an acknowledged write, with its 95% confidence interval.
-pub fn lost_runs(share: Share) -> String {
+pub fn lost_runs(share: Proportion) -> String {
     if share.hits == 0 {
         return "No acknowledged write was lost in 1,000 runs".to_owned();
     }

@@ -1,6 +1,6 @@
 //! Explains how one log entry has had another effect on follower B than on the leader.
 
-use faultline_model::replication_log::{Change, Entry, Row, Set, Statement, Term};
+use faultline_model::replication_log::{Assignment, Change, Entry, Row, Statement, Term};
 
 /// The reason why an entry's effects differ. Each pair has the leader's value first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -8,7 +8,7 @@ pub enum Divergence {
     /// The new row got another auto-increment id.
     Id([u8; 2]),
     /// A function call in this assignment returned another value.
-    Call(Set, [Row; 2]),
+    Call(Assignment, [Row; 2]),
     /// The condition matched other rows.
     Match,
 }
@@ -29,7 +29,7 @@ pub fn compared_changes(entry: &Entry) -> [Option<Change>; 2] {
 }
 
 /// Returns the assignments that call a function.
-pub fn calls(entry: &Entry) -> impl Iterator<Item = Set> {
+pub fn calls(entry: &Entry) -> impl Iterator<Item = Assignment> {
     entry.statement.sets().iter().copied().filter(|set| matches!(set.to, Term::Now | Term::Random | Term::Count))
 }
 

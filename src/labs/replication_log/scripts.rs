@@ -93,7 +93,7 @@ impl Write {
     }
 
     fn of_line(line: &Line) -> Option<Write> {
-        let Line::Alone(statement) = line else { return None };
+        let Line::Autocommit(statement) = line else { return None };
         let calls = |call| statement.sets().iter().any(|set| set.to == call);
         match statement {
             Statement::Insert(..) if calls(Term::Count) => None,

@@ -9,7 +9,7 @@ use super::{payment, strings};
 /// Describes the power cut without giving away what it does.
 pub fn question(snapshot: &Snapshot) -> String {
     let step = match snapshot.plan.steps[snapshot.at] {
-        Step::Tell => "the acknowledgement (“Saved”)".to_owned(),
+        Step::Ack => "the acknowledgement (“Saved”)".to_owned(),
         step => format!("“{}”", strings::step(step)),
     };
     format!("The power fails after {step}, and memory is wiped.")
@@ -35,13 +35,13 @@ pub fn caption(config: &SavedConfig, snapshot: &Snapshot) -> String {
 }
 
 fn before_the_cut(snapshot: &Snapshot) -> &'static str {
-    let with_working_fsync = Plan { force: FsyncMode::Works, ..snapshot.plan.clone() };
+    let with_working_fsync = Plan { fsync: FsyncMode::Works, ..snapshot.plan.clone() };
     match snapshot.disks().len() {
         1 if snapshot.done().iter().any(|step| matches!(step, Step::Log | Step::Pages)) => {
             "Everything written so far is on the disk."
         }
         1 => "The program has not written anything yet.",
-        n if n > power_cut::cuts(&with_working_fsync)[snapshot.at].disks.len() => {
+        n if n > power_cut::crash_points(&with_working_fsync)[snapshot.at].disks.len() => {
             "[fsync](term:fsync) reported success, but the blocks still may or may not be on the disk."
         }
         _ => "A write changes only memory. Until [fsync](term:fsync), each block may or may not be on the disk.",
@@ -73,12 +73,12 @@ fn violation(snapshot: &Snapshot) -> String {
 
 /// Explains why the disk state in the picture violates a guarantee.
 fn cause(snapshot: &Snapshot) -> &'static str {
-    let with_working_fsync = Plan { force: FsyncMode::Works, ..snapshot.plan.clone() };
+    let with_working_fsync = Plan { fsync: FsyncMode::Works, ..snapshot.plan.clone() };
     let position = |step| snapshot.done().iter().position(|done| *done == step);
     let is_logged = position(Step::Log).is_some();
     if snapshot.pages().contains(&Page::Garbage) {
         "without a [checksum](term:checksum), recovery redid an incomplete log, and mistook old bytes for a log record"
-    } else if !power_cut::cuts(&with_working_fsync)[snapshot.at].disks.contains(&snapshot.disk) {
+    } else if !power_cut::crash_points(&with_working_fsync)[snapshot.at].disks.contains(&snapshot.disk) {
         "[fsync](term:fsync) reported success without flushing the data"
     } else if is_logged && position(Step::Clear) > position(Step::Log) && !snapshot.disk.has_end() {
         "the log was cleared before the pages were on disk"
@@ -129,7 +129,7 @@ mod tests {
     fn garbage_violates_durability_only_after_the_acknowledgement() {
         for (query, is_durable) in [("order=pages-forcepages-saved-log&checksum=off", false), ("checksum=off", true)] {
             let plan = SavedConfig::from_query(query).0.plan();
-            let [_, (_, durability)] = strings::guarantees(&plan, &power_cut::cuts(&plan));
+            let [_, (_, durability)] = strings::guarantees(&plan, &power_cut::crash_points(&plan));
             assert_eq!(durability.is_none(), is_durable, "{query}");
         }
     }

@@ -1,6 +1,6 @@
 //! Challenge conditions of the crash recovery lab: atomicity, durability, the steps used and throughput.
 
-use faultline_model::maths::durability::saved_per_second;
+use faultline_model::maths::durability::durable_writes_per_second;
 use faultline_model::storage::power_cut::{CrashPoint, FsyncMode, Step};
 
 use super::settings::SavedConfig;
@@ -19,17 +19,17 @@ pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
 }
 
 fn add_guarantee_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
-    table.flag("whole", "yes", |config, cuts| {
-        let [is_atomic, _] = kept_guarantees(config, cuts);
+    table.flag("whole", "yes", |config, crash_points| {
+        let [is_atomic, _] = kept_guarantees(config, crash_points);
         Condition::new(strings::ATOMICITY, is_atomic)
     });
-    table.flag("kept", "yes", |config, cuts| {
-        let [_, is_durable] = kept_guarantees(config, cuts);
-        Condition::new(strings::DURABILITY, is_durable && config.order.steps.contains(&Step::Tell))
+    table.flag("kept", "yes", |config, crash_points| {
+        let [_, is_durable] = kept_guarantees(config, crash_points);
+        Condition::new(strings::DURABILITY, is_durable && config.order.steps.contains(&Step::Ack))
     });
-    table.flag("gone", "yes", |config, cuts| {
-        let [_, is_durable] = kept_guarantees(config, cuts);
-        Condition::new(strings::GOAL_LOST, !is_durable && !cuts.is_empty())
+    table.flag("gone", "yes", |config, crash_points| {
+        let [_, is_durable] = kept_guarantees(config, crash_points);
+        Condition::new(strings::GOAL_LOST, !is_durable && !crash_points.is_empty())
     });
 }
 
@@ -42,13 +42,13 @@ fn add_step_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
         Condition::new(strings::goal_omits_step(strings::step(step)), !config.order.steps.contains(&step))
     });
     table.flag("forced", "yes", |config, _| {
-        let force_at = config.order.steps.iter().position(|step| *step == Step::ForceLog);
-        let ack_at = config.order.steps.iter().position(|step| *step == Step::Tell);
+        let force_at = config.order.steps.iter().position(|step| *step == Step::FsyncLog);
+        let ack_at = config.order.steps.iter().position(|step| *step == Step::Ack);
         let is_forced = force_at.zip(ack_at).is_some_and(|(force_at, ack_at)| force_at < ack_at);
-        Condition::new(strings::GOAL_FORCED, is_forced && config.force == FsyncMode::Works)
+        Condition::new(strings::GOAL_FORCED, is_forced && config.fsync == FsyncMode::Works)
     });
     table.bound("forces_max", "1", whole::<u32>, |config, _, max| {
-        let n = config.order.steps.iter().filter(|step| matches!(step, Step::ForceLog | Step::ForcePages)).count();
+        let n = config.order.steps.iter().filter(|step| matches!(step, Step::FsyncLog | Step::FsyncPages)).count();
         Condition::new(strings::goal_forces(max.value, n), max.admits(n as u32))
     });
 }
@@ -60,14 +60,16 @@ fn add_throughput_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
     table.bound("per_second", "10000", whole, |config, _, min| {
         let n_forces = config.order.n_forces_before_ack().unwrap_or_default();
         let is_met = n_forces > 0
-            && saved_per_second(config.group_size, config.force_time, n_forces).is_none_or(|saved| min.admits(saved));
+            && durable_writes_per_second(config.group_size, config.force_time, n_forces)
+                .is_none_or(|saved| min.admits(saved));
         Condition::new(strings::goal_per_second(min.value), is_met)
     });
 }
 
 /// Returns whether atomicity and durability hold at every power cut. Neither does if there is no cut.
-fn kept_guarantees(config: &SavedConfig, cuts: &[CrashPoint]) -> [bool; 2] {
-    strings::guarantees(&config.plan(), cuts).map(|(_, violation)| violation.is_none() && !cuts.is_empty())
+fn kept_guarantees(config: &SavedConfig, crash_points: &[CrashPoint]) -> [bool; 2] {
+    strings::guarantees(&config.plan(), crash_points)
+        .map(|(_, violation)| violation.is_none() && !crash_points.is_empty())
 }
 
 fn parse_force_time(text: &str) -> Result<String, String> {

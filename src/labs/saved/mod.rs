@@ -66,20 +66,20 @@ impl LabSpec for SavedConfig {
 
     fn summary(&self) -> RunSummary {
         let plan = self.plan();
-        let cuts = cuts(&plan, self.has_cut);
-        RunSummary { text: report::report(self, &cuts), fingerprint: fingerprint(&plan, &cuts) }
+        let crash_points = crash_points(&plan, self.has_cut);
+        RunSummary { text: report::report(self, &crash_points), fingerprint: fingerprint(&plan, &crash_points) }
     }
 }
 
 /// Returns a power cut after each step, or none if power cuts are disabled.
-fn cuts(plan: &Plan, has_cut: bool) -> Vec<CrashPoint> {
-    if has_cut { power_cut::cuts(plan) } else { Vec::new() }
+fn crash_points(plan: &Plan, has_cut: bool) -> Vec<CrashPoint> {
+    if has_cut { power_cut::crash_points(plan) } else { Vec::new() }
 }
 
 /// Returns a short hash of all possible disk states and their recovery results.
-fn fingerprint(plan: &Plan, cuts: &[CrashPoint]) -> String {
+fn fingerprint(plan: &Plan, crash_points: &[CrashPoint]) -> String {
     let mut hash = Fnv1a::default();
-    for cut in cuts {
+    for cut in crash_points {
         hash.word(cut.after as u64);
         for disk in &cut.disks {
             hash.word(disk.recovery_result(plan) as u64);

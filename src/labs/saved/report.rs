@@ -17,16 +17,16 @@ const METRICS: [&str; 5] = [
 ];
 
 /// Formats the outcome as plain text for export. Evidence in the content files is checked against this report.
-pub fn report(config: &SavedConfig, cuts: &[CrashPoint]) -> String {
+pub fn report(config: &SavedConfig, crash_points: &[CrashPoint]) -> String {
     let plan = config.plan();
     let mut lines = vec![format!("Steps: {}", plan.steps.iter().copied().map(step).collect::<Vec<_>>().join(", "))];
-    if cuts.is_empty() {
+    if crash_points.is_empty() {
         let is_written = plan.steps.iter().any(|step| matches!(step, Step::Log | Step::Pages));
         lines.push(format!("The power stays on: all {}", if is_written { "new" } else { "old" }));
     } else {
-        lines.extend(cuts.iter().map(|cut| line(&plan, cut)));
-        lines.push(total(&plan, cuts));
-        lines.extend(GUARANTEES.into_iter().zip(guarantees(&plan, cuts)).map(|(name, (_, violation))| {
+        lines.extend(crash_points.iter().map(|cut| line(&plan, cut)));
+        lines.push(total(&plan, crash_points));
+        lines.extend(GUARANTEES.into_iter().zip(guarantees(&plan, crash_points)).map(|(name, (_, violation))| {
             let verdict = if violation.is_none() { "kept" } else { "broken" };
             format!("{name}: {verdict}")
         }));
@@ -51,10 +51,10 @@ fn balances(snapshot: &Snapshot) -> String {
 pub fn step(step: Step) -> &'static str {
     match step {
         Step::Log => "write the log",
-        Step::ForceLog => "force the log",
-        Step::Tell => "say “saved”",
+        Step::FsyncLog => "force the log",
+        Step::Ack => "say “saved”",
         Step::Pages => "write the pages",
-        Step::ForcePages => "force the pages",
+        Step::FsyncPages => "force the pages",
         Step::Clear => "clear the log",
     }
 }
@@ -83,10 +83,10 @@ fn outcome(results: &mut dyn Iterator<Item = RecoveryResult>) -> String {
 }
 
 /// Counts the distinct disk states and those that violate a guarantee.
-fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
-    let disks = all_disks(cuts);
+fn total(plan: &Plan, crash_points: &[CrashPoint]) -> String {
+    let disks = all_disks(crash_points);
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
-    let n_half = n_with(RecoveryResult::Half);
+    let n_half = n_with(RecoveryResult::Torn);
     let n_lost = n_with(RecoveryResult::Lost);
     format!("Different disks: {}. Half changed: {n_half}. Saved, but gone: {n_lost}", disks.len())
 }

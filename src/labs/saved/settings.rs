@@ -37,7 +37,7 @@ pub struct SavedConfig {
     pub has_cut: bool,
     pub n_pages: u8,
     pub has_checksum: bool,
-    pub force: FsyncMode,
+    pub fsync: FsyncMode,
     /// Number of changes per forced write (group commit).
     pub group_size: u32,
     /// Duration of a forced write (fsync).
@@ -66,7 +66,7 @@ impl Default for SavedConfig {
             has_cut: true,
             n_pages: 3,
             has_checksum: true,
-            force: FsyncMode::Works,
+            fsync: FsyncMode::Works,
             group_size: 1,
             force_time: Tick::from_millis(5),
             rate: 100,
@@ -84,8 +84,8 @@ impl Default for SavedConfig {
 impl SavedConfig {
     /// Returns the model's plan for writing the change.
     pub fn plan(&self) -> Plan {
-        let &SavedConfig { n_pages, has_checksum, force, .. } = self;
-        Plan { steps: self.order.steps.clone(), n_pages, has_checksum, force }
+        let &SavedConfig { n_pages, has_checksum, fsync, .. } = self;
+        Plan { steps: self.order.steps.clone(), n_pages, has_checksum, fsync }
     }
 
     /// Returns the moment in the picture, which is before the power cut if the power cannot fail.
@@ -135,7 +135,7 @@ impl Config for SavedConfig {
         row(
             "force",
             strings::FORCE_LABEL,
-            &ChoiceSetting { lens: lens!(force), choices: FORCES, name: strings::force },
+            &ChoiceSetting { lens: lens!(fsync), choices: FORCES, name: strings::fsync },
         ),
         row(
             "together",

@@ -9,10 +9,10 @@ use crate::study::shuffle::moved;
 /// Steps with their names in the query string, in the safe order.
 pub const STEPS: Choices<Step> = &[
     ("log", Step::Log),
-    ("forcelog", Step::ForceLog),
-    ("saved", Step::Tell),
+    ("forcelog", Step::FsyncLog),
+    ("saved", Step::Ack),
     ("pages", Step::Pages),
-    ("forcepages", Step::ForcePages),
+    ("forcepages", Step::FsyncPages),
     ("clear", Step::Clear),
 ];
 /// The orders that the menu offers, with their names.
@@ -102,13 +102,13 @@ impl StepOrder {
 
     /// Returns the number of forced writes before the acknowledgement, or `None` if there is no acknowledgement.
     pub fn n_forces_before_ack(&self) -> Option<u32> {
-        let ack_at = self.position(Step::Tell)?;
+        let ack_at = self.position(Step::Ack)?;
         Some(self.steps[..ack_at].iter().filter(|step| is_force(step)).count() as u32)
     }
 }
 
 fn is_force(step: &Step) -> bool {
-    matches!(step, Step::ForceLog | Step::ForcePages)
+    matches!(step, Step::FsyncLog | Step::FsyncPages)
 }
 
 fn expected(text: &str) -> String {
@@ -143,9 +143,9 @@ mod tests {
 
     #[test]
     fn a_dragged_step_stays_among_the_executed_ones() {
-        let early = StepOrder::default().with_step_at(Step::Tell, 1);
+        let early = StepOrder::default().with_step_at(Step::Ack, 1);
         assert_eq!(early.format(), "log-saved-forcelog-pages-forcepages-clear");
-        assert_eq!(early.with_step_at(Step::Tell, 2), StepOrder::default());
+        assert_eq!(early.with_step_at(Step::Ack, 2), StepOrder::default());
         assert_eq!(order("log-pages").with_step_at(Step::Log, 5).format(), "pages-log");
         assert_eq!(order("log-pages").with_step_at(Step::Clear, 0).format(), "log-pages");
     }

@@ -1,6 +1,6 @@
 //! UI strings of the crash recovery lab.
 
-use faultline_model::maths::durability::{checkpoint_cost, lost_max, lost_mean, saved_per_second};
+use faultline_model::maths::durability::{checkpoint_cost, durable_writes_per_second, lost_max, lost_mean};
 use faultline_model::maths::estimates::checkpoint_interval;
 use faultline_model::storage::power_cut::{
     Block, CrashPoint, Disk, FsyncMode, Page, Plan, RecoveryResult, Step, all_disks,
@@ -69,10 +69,10 @@ pub const COST: &str = "Time spent on checkpoints and redone work";
 pub fn step(step: Step) -> &'static str {
     match step {
         Step::Log => "write the log",
-        Step::ForceLog => "fsync the log",
-        Step::Tell => "acknowledge",
+        Step::FsyncLog => "fsync the log",
+        Step::Ack => "acknowledge",
         Step::Pages => "write the pages",
-        Step::ForcePages => "fsync the pages",
+        Step::FsyncPages => "fsync the pages",
         Step::Clear => "clear the log",
     }
 }
@@ -81,10 +81,10 @@ pub fn step(step: Step) -> &'static str {
 pub fn step_card(step: Step) -> &'static str {
     match step {
         Step::Log => "Write log",
-        Step::ForceLog => "fsync log",
-        Step::Tell => "Say “Saved”",
+        Step::FsyncLog => "fsync log",
+        Step::Ack => "Say “Saved”",
         Step::Pages => "Write pages",
-        Step::ForcePages => "fsync pages",
+        Step::FsyncPages => "fsync pages",
         Step::Clear => "Clear log",
     }
 }
@@ -101,7 +101,7 @@ pub const SAFE: &str = "safe";
 
 /// Names the harm that a power cut can do.
 pub fn verdict(plan: &Plan, cut: &CrashPoint) -> &'static str {
-    match [RecoveryResult::Half, RecoveryResult::Lost].map(|result| can_end_as(plan, cut, result)) {
+    match [RecoveryResult::Torn, RecoveryResult::Lost].map(|result| can_end_as(plan, cut, result)) {
         [false, false] => SAFE,
         [true, false] => "can tear",
         [false, true] => "can lose",
@@ -150,7 +150,7 @@ pub fn recovery(snapshot: &Snapshot) -> &'static str {
 /// Returns the two lines of Ana's speech bubble.
 pub fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
     if !is_recovered {
-        return if snapshot.disk.is_told {
+        return if snapshot.disk.is_acked {
             ["It said “Saved”", ""]
         } else {
             payment_request(snapshot.plan.n_pages)
@@ -161,9 +161,9 @@ pub fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
         (RecoveryResult::New, _) => ["My payment", "went through"],
         (RecoveryResult::Old, _) => ["No answer.", "I’ll try again"],
         (RecoveryResult::Lost, _) => ["It said “Saved”,", "but it is gone"],
-        (RecoveryResult::Half, None) => ["The data", "is corrupt"],
-        (RecoveryResult::Half, Some(..TOTAL)) => ["Money has", "vanished"],
-        (RecoveryResult::Half, Some(_)) => ["Money appeared", "from nowhere"],
+        (RecoveryResult::Torn, None) => ["The data", "is corrupt"],
+        (RecoveryResult::Torn, Some(..TOTAL)) => ["Money has", "vanished"],
+        (RecoveryResult::Torn, Some(_)) => ["Money appeared", "from nowhere"],
     }
 }
 
@@ -176,8 +176,8 @@ fn payment_request(n_pages: u8) -> [&'static str; 2] {
 }
 
 /// Describes how fsync behaves.
-pub fn force(force: FsyncMode) -> &'static str {
-    match force {
+pub fn fsync(fsync: FsyncMode) -> &'static str {
+    match fsync {
         FsyncMode::Works => "works: the data reaches the disk",
         FsyncMode::FailsOnce => "fails once, then reports success",
         FsyncMode::Lies => "lies: the data stays in the disk’s cache",
@@ -223,13 +223,13 @@ pub fn describe(snapshot: &Snapshot) -> String {
 }
 
 /// Returns the two guarantees, atomicity and durability, each with the first power cut that violates it, if any.
-pub fn guarantees(plan: &Plan, cuts: &[CrashPoint]) -> [(&'static str, Option<String>); 2] {
-    let torn = cuts.iter().find(|cut| can_end_as(plan, cut, RecoveryResult::Half));
+pub fn guarantees(plan: &Plan, crash_points: &[CrashPoint]) -> [(&'static str, Option<String>); 2] {
+    let torn = crash_points.iter().find(|cut| can_end_as(plan, cut, RecoveryResult::Torn));
 
     // An acknowledged change that is torn has not survived either.
-    let is_damaged = |disk: &Disk| disk.is_told && disk.recovery_result(plan) == RecoveryResult::Half;
-    let lost = cuts.iter().find(|cut| can_end_as(plan, cut, RecoveryResult::Lost));
-    let not_durable = lost.or_else(|| cuts.iter().find(|cut| cut.disks.iter().any(is_damaged)));
+    let is_damaged = |disk: &Disk| disk.is_acked && disk.recovery_result(plan) == RecoveryResult::Torn;
+    let lost = crash_points.iter().find(|cut| can_end_as(plan, cut, RecoveryResult::Lost));
+    let not_durable = lost.or_else(|| crash_points.iter().find(|cut| cut.disks.iter().any(is_damaged)));
 
     [(ATOMICITY, torn.map(|cut| line(plan, cut))), (DURABILITY, not_durable.map(|cut| line(plan, cut)))]
 }
@@ -239,10 +239,10 @@ fn can_end_as(plan: &Plan, cut: &CrashPoint, result: RecoveryResult) -> bool {
 }
 
 /// Counts the distinct disk states and those that violate a guarantee.
-pub fn total(plan: &Plan, cuts: &[CrashPoint]) -> String {
-    let disks = all_disks(cuts);
+pub fn total(plan: &Plan, crash_points: &[CrashPoint]) -> String {
+    let disks = all_disks(crash_points);
     let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
-    let n_half = n_with(RecoveryResult::Half);
+    let n_half = n_with(RecoveryResult::Torn);
     let n_lost = n_with(RecoveryResult::Lost);
     format!(
         "Disk states over all power cuts, each counted once: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.",
@@ -262,7 +262,7 @@ pub fn disk(plan: &Plan, disk: Disk) -> [String; 4] {
     let result = match disk.recovery_result(plan) {
         RecoveryResult::Old => "all old",
         RecoveryResult::New => "all new",
-        RecoveryResult::Half => "torn",
+        RecoveryResult::Torn => "torn",
         RecoveryResult::Lost => "lost",
     };
     let log = if disk.has_end() { format!("{log}, commit record") } else { log };
@@ -288,7 +288,7 @@ pub fn per_second(config: &SavedConfig) -> String {
     let Some(n_forces @ 1..) = config.order.n_forces_before_ack() else {
         return "none confirmed: no “Saved” follows an fsync".to_owned();
     };
-    let saved = saved_per_second(config.group_size, config.force_time, n_forces);
+    let saved = durable_writes_per_second(config.group_size, config.force_time, n_forces);
     saved.map_or_else(|| "the disk sets no limit".to_owned(), format_thousands)
 }
 

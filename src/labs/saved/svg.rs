@@ -98,14 +98,14 @@ impl Picture<'_> {
 
     /// Renders the line of crash points, each with the worst that a power cut there can do. Pressing it moves the cut.
     fn track(&self) -> Html {
-        let Snapshot { cuts, at, has_cut, .. } = self.snapshot;
+        let Snapshot { crash_points, at, has_cut, .. } = self.snapshot;
         let line_to = |step| format!("M{} {TRACK_Y}H{}", LEFT + 2, self.geometry.cut_x(step));
-        let reach = format!("M{LEFT} {}H{}v48H{LEFT}Z", TRACK_Y - 16, self.geometry.cut_x(cuts.len() - 1) + 20);
+        let reach = format!("M{LEFT} {}H{}v48H{LEFT}Z", TRACK_Y - 16, self.geometry.cut_x(crash_points.len() - 1) + 20);
         html! {
             <g>
-                { stroke("thin dashed", line_to(cuts.len() - 1), Tone::Plain) }
+                { stroke("thin dashed", line_to(crash_points.len() - 1), Tone::Plain) }
                 { stroke("thick", line_to(*at), Tone::Pen) }
-                { by_key(cuts.iter().enumerate().map(|(step, cut)| self.crash_point(step, cut))) }
+                { by_key(crash_points.iter().enumerate().map(|(step, cut)| self.crash_point(step, cut))) }
                 if *has_cut && !self.geometry.is_narrow {
                     { text("start soft", [LEFT + 2, TRACK_Y + 28], SMALL, strings::IF_CUT) }
                 }
@@ -131,7 +131,7 @@ impl Picture<'_> {
     }
 
     fn power_cut(&self) -> Html {
-        let Snapshot { plan, cuts, at, has_cut, .. } = self.snapshot;
+        let Snapshot { plan, crash_points, at, has_cut, .. } = self.snapshot;
         let (tone, bolt) = if self.moment() == CrashPhase::Before { (Tone::Ink, "") } else { (Tone::Red, "on-red") };
         let content = html! {
             <>
@@ -141,7 +141,7 @@ impl Picture<'_> {
                 { for self.has_controls().then(|| grips([0, 0], 15, 0)) }
             </>
         };
-        let verdict = has_cut.then(|| format!(": {}", strings::verdict(plan, &cuts[*at])));
+        let verdict = has_cut.then(|| format!(": {}", strings::verdict(plan, &crash_points[*at])));
         let value_text = format!("after “{}”{}", strings::step(plan.steps[*at]), verdict.unwrap_or_default());
         let handle = self.handle(CUT_HANDLE, strings::POWER_CUT.to_owned(), (*at, value_text), content);
         gliding("cut", [self.geometry.cut_x(*at), TRACK_Y], handle)
@@ -151,7 +151,7 @@ impl Picture<'_> {
         let is_recovered = self.moment() == CrashPhase::Recovered;
         let expression = if is_recovered && is_violation(self.snapshot.result()) {
             Expression::Bad
-        } else if self.snapshot.disk.is_told && !self.is_asking {
+        } else if self.snapshot.disk.is_acked && !self.is_asking {
             Expression::Good
         } else {
             Expression::Calm

@@ -39,7 +39,7 @@ const N_CHANGES_MAX: u32 = 1_000_000;
 #[derive(Clone)]
 pub struct SavedTabProps {
     pub session: Session<SavedConfig>,
-    pub cuts: Rc<Vec<CrashPoint>>,
+    pub crash_points: Rc<Vec<CrashPoint>>,
     pub layout: LabLayout,
 }
 
@@ -48,11 +48,11 @@ static TABS: TabSet<SavedTabProps> = TabSet {
         section(Tab::Settings, strings::STEPS, |props| steps_tab(&props.session)),
         goal_section(|props| if props.session.is_brought("order") { step_list(&props.session) } else { placeholder() }),
         section(Tab::Run, strings::GUARANTEES, |props| {
-            let list = guarantee_list(strings::guarantees(&props.session.config.plan(), &props.cuts));
+            let list = guarantee_list(strings::guarantees(&props.session.config.plan(), &props.crash_points));
             panel(
                 "guarantees",
                 strings::GUARANTEES,
-                vec![if props.cuts.is_empty() { paragraph(strings::NO_POWER_CUT) } else { list }],
+                vec![if props.crash_points.is_empty() { paragraph(strings::NO_POWER_CUT) } else { list }],
             )
         }),
         section(Tab::Run, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
@@ -62,14 +62,14 @@ static TABS: TabSet<SavedTabProps> = TabSet {
             advanced_with(&props.session, || metrics_tab(&props.session, props.layout.is_open(Tab::Settings)))
         }),
     ],
-    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.cuts),
+    condition: |props, name, value| measures().evaluate(name, value, &props.session.config, &props.crash_points),
     vocabulary: || measures().vocabulary,
-    report: |props| report::report(&props.session.config, &props.cuts),
+    report: |props| report::report(&props.session.config, &props.crash_points),
 };
 
 pub fn render_tabs(props: &SavedTabProps) -> Html {
     props.layout.render_tabs(props, &TABS, &props.session.memo_key(), |props| {
-        props.session.config.to_permalink_query(&fingerprint(&props.session.config.plan(), &props.cuts))
+        props.session.config.to_permalink_query(&fingerprint(&props.session.config.plan(), &props.crash_points))
     })
 }
 
@@ -99,27 +99,28 @@ fn step_list(session: &Session<SavedConfig>) -> Html {
 
 /// Renders a button for each power cut, and the disk states of the one in the picture.
 fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
-    if props.cuts.is_empty() {
+    if props.crash_points.is_empty() {
         return panel("listed", strings::DISKS, vec![paragraph(strings::NO_POWER_CUT)]);
     }
 
     let selected = Snapshot::new(&props.session.config).at;
-    let cuts = props.cuts.iter().enumerate();
-    let buttons = cuts.map(|(at, cut)| cut_button(&props.session, at, strings::line(plan, cut), at == selected));
+    let crash_points = props.crash_points.iter().enumerate();
+    let buttons =
+        crash_points.map(|(at, cut)| cut_button(&props.session, at, strings::line(plan, cut), at == selected));
     let buttons = html! {
         <Lockable setting="row">
             <ul class="presets" aria-label={strings::CUT_AFTER_LABEL}>{ for buttons }</ul>
         </Lockable>
     };
 
-    let cut = &props.cuts[selected];
+    let cut = &props.crash_points[selected];
     let n_more = cut.disks.len().saturating_sub(N_LISTED_MAX);
     let children = vec![
         hint(strings::DISKS_HINT),
         buttons,
         worst_disks_table(plan, cut),
         if n_more > 0 { paragraph(strings::and_more(n_more)) } else { placeholder() },
-        paragraph(strings::total(plan, &props.cuts)),
+        paragraph(strings::total(plan, &props.crash_points)),
     ];
     panel("listed", strings::DISKS, children)
 }
@@ -164,10 +165,15 @@ fn metrics_tab(session: &Session<SavedConfig>, is_open: bool) -> Html {
 fn metrics_table(config: &SavedConfig) -> Html {
     let &SavedConfig { rate, flush_interval, checkpoint, mtbf, .. } = config;
     let per_cut = (u64::from(rate) * flush_interval.0 / 1_000_000) as u32 + 1;
-    let lost = sample_lost(rate, flush_interval, N_TRIALS.min(N_CHANGES_MAX / per_cut), 1)
-        .map(|mean| format!("{} to {}", fixed(mean.value - mean.half, 1), fixed(mean.value + mean.half, 1)));
+    let lost = sample_lost(rate, flush_interval, N_TRIALS.min(N_CHANGES_MAX / per_cut), 1).map(|mean| {
+        format!("{} to {}", fixed(mean.value - mean.half_width, 1), fixed(mean.value + mean.half_width, 1))
+    });
     let cost = sample_cost(checkpoint, checkpoint_interval(checkpoint, mtbf), mtbf, N_TRIALS, 1).map(|mean| {
-        format!("{} to {}", format::percent(mean.value - mean.half, 1), format::percent(mean.value + mean.half, 1))
+        format!(
+            "{} to {}",
+            format::percent(mean.value - mean.half_width, 1),
+            format::percent(mean.value + mean.half_width, 1)
+        )
     });
     let simulated = [None, lost, None, None, cost].map(|figure| figure.unwrap_or_else(|| "–".to_owned()));
     let line = |((name, exact), simulated)| row(name, vec![exact, simulated]);

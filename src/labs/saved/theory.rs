@@ -42,7 +42,7 @@ pub fn main_idea(is_narrow: bool) -> Html {
 /// Draws a column for each step of the safe order.
 fn figure(is_narrow: bool) -> Html {
     let plan = SavedConfig::default().plan();
-    let cuts = power_cut::cuts(&plan);
+    let crash_points = power_cut::crash_points(&plan);
     let pitch = if is_narrow { 52 } else { 92 };
     let font_size = if is_narrow { SMALL } else { 14 };
 
@@ -50,13 +50,13 @@ fn figure(is_narrow: bool) -> Html {
         <>
             { text("start", [2, 16], font_size, "The power fails after …") }
             { for (0..).zip(ROWS).map(|(row, question)| text("start", [2, row_top(row)], font_size, question)) }
-            { for (0..).zip(&cuts).map(|(nth, cut)| column(&plan, cut, nth, pitch, font_size)) }
+            { for (0..).zip(&crash_points).map(|(nth, cut)| column(&plan, cut, nth, pitch, font_size)) }
         </>
     };
 
-    let sentences: Vec<String> = cuts.iter().map(|cut| describe(&plan, cut)).collect();
+    let sentences: Vec<String> = crash_points.iter().map(|cut| describe(&plan, cut)).collect();
     let description = format!("Where the change is. {}", sentences.join(" "));
-    shapes::inert_picture([pitch * cuts.len() as i32, 240], description, content)
+    shapes::inert_picture([pitch * crash_points.len() as i32, 240], description, content)
 }
 
 fn row_top(row: i32) -> i32 {
@@ -97,7 +97,8 @@ mod tests {
     #[test]
     fn from_the_first_fsync_on_the_disk_holds_a_complete_copy() {
         let plan = SavedConfig::default().plan();
-        let columns: Vec<String> = power_cut::cuts(&plan).iter().map(|cut| answers(&plan, cut).join(" ")).collect();
+        let columns: Vec<String> =
+            power_cut::crash_points(&plan).iter().map(|cut| answers(&plan, cut).join(" ")).collect();
         let expected = ["maybe no maybe", "yes no yes", "yes no yes", "yes maybe yes", "yes yes yes", "maybe yes yes"];
         assert_eq!(columns, expected);
     }

@@ -10,7 +10,7 @@ use super::stage::use_stage;
 use super::step_order::{PROGRAMS, StepOrder};
 use super::tabs::{self, SavedTabProps};
 use super::view_model::Snapshot;
-use super::{cuts, fingerprint, strings};
+use super::{crash_points, fingerprint, strings};
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::basic_fields;
 use crate::lab_kit::controls::lockable::Lockable;
@@ -33,15 +33,15 @@ pub fn SavedLab() -> Html {
     let rest = use_rest(&REST, &layout);
     let config = &session.config;
     let snapshot = use_memo(config.clone(), Snapshot::new);
-    let cuts = Rc::new(cuts(&snapshot.plan, config.has_cut));
+    let crash_points = Rc::new(crash_points(&snapshot.plan, config.has_cut));
 
     let picture = use_stage(&session, &snapshot, layout.viewport.is_narrow);
     let caption = if layout.is_asking() { question(&snapshot) } else { caption(config, &snapshot) };
-    let props = SavedTabProps { session: session.clone(), cuts: cuts.clone(), layout: layout.clone() };
+    let props = SavedTabProps { session: session.clone(), crash_points: crash_points.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "saved simulated",
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
-        fingerprint: Some(&|| fingerprint(&snapshot.plan, &cuts)),
+        fingerprint: Some(&|| fingerprint(&snapshot.plan, &crash_points)),
         picture,
         caption: caption_of(with_emphasis(&caption)),
         clock: (!layout.mode.is_scripted()).then(|| outcome_button(&session, &snapshot)),

@@ -20,7 +20,7 @@ pub enum Flush {
 pub struct Snapshot {
     pub plan: Plan,
     /// A crash point for each step, even if the power cannot fail.
-    pub cuts: Vec<CrashPoint>,
+    pub crash_points: Vec<CrashPoint>,
     /// Index of the last step that has run.
     pub at: usize,
     pub disk: Disk,
@@ -32,12 +32,13 @@ pub struct Snapshot {
 impl Snapshot {
     pub fn new(config: &SavedConfig) -> Snapshot {
         let plan = config.plan();
-        let cuts = power_cut::cuts(&plan);
-        let last = cuts.len() - 1;
-        let automatic = || if config.has_cut { most_instructive_cut(&plan, &cuts) } else { None };
+        let crash_points = power_cut::crash_points(&plan);
+        let last = crash_points.len() - 1;
+        let automatic = || if config.has_cut { most_instructive_cut(&plan, &crash_points) } else { None };
         let at = config.cut_after.map(usize::from).or_else(automatic).map_or(last, |at| at.min(last));
-        let disk = opening_disk(&plan, &cuts[at]);
-        let mut snapshot = Snapshot { plan, cuts, at, disk, moment: config.shown_moment(), has_cut: config.has_cut };
+        let disk = opening_disk(&plan, &crash_points[at]);
+        let mut snapshot =
+            Snapshot { plan, crash_points, at, disk, moment: config.shown_moment(), has_cut: config.has_cut };
         if let Some(arrived) = &config.arrived {
             let wanted: Vec<Block> = snapshot.uncertain_blocks().filter(|block| arrived.contains(block)).collect();
             snapshot.disk = snapshot.disks().iter().copied().find(|it| snapshot.arrived(*it) == wanted).unwrap_or(disk);
@@ -47,7 +48,7 @@ impl Snapshot {
 
     /// Returns every disk state that this power cut can leave.
     pub fn disks(&self) -> &[Disk] {
-        &self.cuts[self.at].disks
+        &self.crash_points[self.at].disks
     }
 
     /// Returns the index of the disk state in the picture.
@@ -80,7 +81,7 @@ impl Snapshot {
     /// Returns how far a block's write has got, or `None` if the program has not written it.
     pub fn flush(&self, block: Block) -> Option<Flush> {
         let cached = block.cached_after(self.done())?;
-        if !self.cuts[self.at].is_uncertain(block) {
+        if !self.crash_points[self.at].is_uncertain(block) {
             return Some(Flush::Synced);
         }
         Some(if self.disk.has(block) == cached { Flush::Arrived } else { Flush::Pending })
@@ -88,7 +89,7 @@ impl Snapshot {
 
     /// Returns the blocks that may or may not be on the disk.
     pub fn uncertain_blocks(&self) -> impl Iterator<Item = Block> {
-        Block::all(self.plan.n_pages).filter(|block| self.cuts[self.at].is_uncertain(*block))
+        Block::all(self.plan.n_pages).filter(|block| self.crash_points[self.at].is_uncertain(*block))
     }
 
     /// Returns the blocks whose latest write is on `disk` although no fsync has flushed it.
@@ -109,7 +110,7 @@ impl Snapshot {
 }
 
 pub fn is_violation(result: RecoveryResult) -> bool {
-    result >= RecoveryResult::Half
+    result >= RecoveryResult::Torn
 }
 
 /// Returns the worst result of a power cut, if it violates a guarantee.
@@ -118,9 +119,9 @@ fn violation(plan: &Plan, cut: &CrashPoint) -> Option<RecoveryResult> {
 }
 
 /// Returns the index of the first power cut that violates a guarantee, or else of the one after the page writes.
-fn most_instructive_cut(plan: &Plan, cuts: &[CrashPoint]) -> Option<usize> {
-    let after_pages = || cuts.iter().position(|cut| cut.after == Step::Pages);
-    cuts.iter().position(|cut| violation(plan, cut).is_some()).or_else(after_pages)
+fn most_instructive_cut(plan: &Plan, crash_points: &[CrashPoint]) -> Option<usize> {
+    let after_pages = || crash_points.iter().position(|cut| cut.after == Step::Pages);
+    crash_points.iter().position(|cut| violation(plan, cut).is_some()).or_else(after_pages)
 }
 
 /// Returns the first disk state with the worst violation, or else a half-written one.
@@ -141,7 +142,7 @@ pub fn tally(results: &mut dyn Iterator<Item = RecoveryResult>) -> [usize; 4] {
         match result {
             RecoveryResult::Old => {}
             RecoveryResult::New => n_new += 1,
-            RecoveryResult::Half => n_half += 1,
+            RecoveryResult::Torn => n_half += 1,
             RecoveryResult::Lost => n_lost += 1,
         }
     }
@@ -161,7 +162,7 @@ mod tests {
     fn the_picture_opens_on_the_first_damage_and_its_worst_outcome() {
         for (query, at, result) in [
             ("", 3, RecoveryResult::New),
-            ("checksum=off", 0, RecoveryResult::Half),
+            ("checksum=off", 0, RecoveryResult::Torn),
             ("order=log-saved-forcelog", 1, RecoveryResult::Lost),
             ("order=log-forcelog-saved-pages-clear-forcepages", 4, RecoveryResult::Lost),
             ("order=pages-forcepages-saved&row=5", 2, RecoveryResult::New),

@@ -87,7 +87,7 @@ fn losing_crash(config: &LeaderConfig, experiment: &Experiment) -> Option<(u8, T
 fn loses_write(config: &LeaderConfig, replica: u8, at: Tick) -> bool {
     let mut config = config.clone();
     let steps = &mut config.scenario.steps;
-    steps.retain(|step| step.at < at || step.deed != Action::Restart(replica));
+    steps.retain(|step| step.at < at || step.action != Action::Restart(replica));
     steps.push(Step::once(at, Action::Crash(replica)));
     run::experiment(&config).loses_write_without_restart()
 }
@@ -101,7 +101,7 @@ enum RequestKind {
 /// Returns the number of successful writes or reads, so that rejecting requests cannot solve a challenge.
 fn n_done(recording: &dyn Recording, kind: RequestKind) -> usize {
     let is_write = kind == RequestKind::Write;
-    let matching = recording.operations().iter().filter(|it| it.action.is_write() == is_write);
+    let matching = recording.operations().iter().filter(|it| it.command.is_write() == is_write);
     matching.filter(|it| it.outcome.is_done()).count()
 }
 

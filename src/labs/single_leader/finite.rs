@@ -6,7 +6,7 @@ use faultline_model::leadership::leadership_intervals;
 use faultline_model::protocols::single_leader::{Entry, InSyncHistory, Replica};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use faultline_model::world::World;
+use faultline_model::world::Simulator;
 
 use super::layout::cluster_layout;
 use super::live::OUT_OF_SYNC;
@@ -50,17 +50,18 @@ fn add_logs(panel: &mut Panel, config: &LeaderConfig, recording: &dyn Recording)
     let setup = config.setup();
     let has_several_keys = has_several_keys(recording.operations());
     let history = in_sync::history(config, recording.end());
-    let mut world = World::new(&protocol, &setup);
+    let mut simulator = Simulator::new(&protocol, &setup);
     panel.servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
 
     for at in times_to_show(recording, &history) {
-        world.advance(at);
+        simulator.advance(at);
         let in_sync = history.until(at).last().map_or(u32::MAX, |set| set.members);
-        let longest = world.replicas().map(|(replica, _)| replica.entries().count()).max().unwrap_or_default();
-        let has_failed_over = world.replicas().any(|(replica, _)| replica.leads().is_some_and(|term| term.number > 1));
+        let longest = simulator.replicas().map(|(replica, _)| replica.entries().count()).max().unwrap_or_default();
+        let has_failed_over =
+            simulator.replicas().any(|(replica, _)| replica.leads().is_some_and(|term| term.number > 1));
 
         let mut leaders = Vec::new();
-        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+        for (server, (replica, is_up)) in (0..).zip(simulator.replicas()) {
             let is_leader = is_up && replica.leads().is_some();
             if is_leader {
                 leaders.push(Label { term: &labels::SPLIT_BRAIN, anchor: Anchor::Server(server) });

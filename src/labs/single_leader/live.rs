@@ -243,7 +243,7 @@ impl LeaderConfig {
             Reader::AfterAna => return round,
             Reader::Leader => RequestTarget::Leader,
             Reader::Follower => RequestTarget::Replica(self.followers),
-            Reader::InTurn => RequestTarget::InTurn(self.followers + 1),
+            Reader::InTurn => RequestTarget::RoundRobin(self.followers + 1),
         };
 
         let read = &mut round.turns[1];
@@ -284,7 +284,7 @@ fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     match message {
         Message::Append { entries, .. } => Some((card(entries.last()?.value.as_ref()), true)),
         Message::Appended { .. } => Some((MessageGlyph::Ack, true)),
-        Message::Canvass { .. } => Some((MessageGlyph::Request, false)),
+        Message::RequestPosition { .. } => Some((MessageGlyph::Request, false)),
         Message::Position { .. } => Some((MessageGlyph::Ack, false)),
         _ => None,
     }

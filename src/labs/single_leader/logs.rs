@@ -81,7 +81,7 @@ fn cell(entry: &Entry, status: EntryStatus, run: &Run<WithOptions>) -> EntryView
 
 /// Returns the entries that a replica has discarded, with their 1-based log indices.
 fn discarded(run: &Run<WithOptions>, id: u8) -> impl Iterator<Item = (usize, &Entry)> {
-    run.trace.events.iter().filter_map(move |event| match event.what {
+    run.trace.events.iter().filter_map(move |event| match event.kind {
         EventKind::Noted { replica, note } if replica == id => match run.trace.notes.get(note as usize)? {
             Note::Discards { entry, index, .. } => Some((*index as usize, entry)),
             _ => None,

@@ -48,7 +48,7 @@ fn prices(config: &LeaderConfig) -> Prices {
 }
 
 fn write_figures(config: &LeaderConfig, prices: Prices) -> [ReadOut; 2] {
-    let timeout = config.live_setup().patience;
+    let timeout = config.live_setup().client_timeout;
     let share_of_timeout = prices.write_wait.map_or(1.0, |wait| wait.0 as f64 / timeout.0 as f64);
     let wait = prices.write_wait.map_or_else(|| "in vain".to_owned(), |wait| rounded_ms(wait.0 as f64, 0));
 

@@ -115,7 +115,7 @@ impl FailoverCost {
     pub fn measure(config: &LeaderConfig, experiment: &Experiment, until: Tick) -> FailoverCost {
         let recording = &*experiment.recording;
         let operations = |is_write| {
-            let matching = recording.operations().iter().filter(|operation| operation.action.is_write() == is_write);
+            let matching = recording.operations().iter().filter(|operation| operation.command.is_write() == is_write);
             matching.cloned().collect::<Vec<Operation>>()
         };
         let writes = operations(true);
@@ -148,7 +148,7 @@ fn n_failovers(intervals: &[LeadershipInterval]) -> usize {
 
 /// Counts the scenario's crashes that hit the current leader.
 pub fn n_leader_crashes(recording: &dyn Recording) -> usize {
-    let crashes = recording.steps().iter().filter_map(|step| match step.deed {
+    let crashes = recording.steps().iter().filter_map(|step| match step.action {
         Action::Crash(replica) => Some((replica, step.at)),
         _ => None,
     });

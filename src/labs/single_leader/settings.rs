@@ -199,7 +199,7 @@ impl LeaderConfig {
             n_replicas: self.n_replicas(),
             n_clients: n_clients(&self.scenario.steps, 3),
             network,
-            patience: CLIENT_TIMEOUT,
+            client_timeout: CLIENT_TIMEOUT,
             routing: self.routing,
             // Allow for one more round of retransmission and failover.
             settle: Tick(40_000 + failover_time),

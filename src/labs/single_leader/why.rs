@@ -179,8 +179,8 @@ impl LeaderConfig {
     fn availability_remedies(&self, case: &Case, acks: u8) -> Vec<Remedy> {
         let mut remedies = Vec::new();
         let write = case.operation();
-        let patience = write.returned.unwrap_or(write.invoked) - write.invoked;
-        let lag = Tick::from_millis((patience.0 / 3 / Tick::MILLISECOND.0).max(1));
+        let client_timeout = write.returned.unwrap_or(write.invoked) - write.invoked;
+        let lag = Tick::from_millis((client_timeout.0 / 3 / Tick::MILLISECOND.0).max(1));
         if waits_for_in_sync_set(case) && lag < self.max_lag {
             let shorter = Remedy::new("maxlag", lag.compact(), "A shorter lag limit", SHORTER_LAG);
             let shorter = shorter.meaning(format!("Drop a follower after {}\u{a0}ms", ms(lag)));

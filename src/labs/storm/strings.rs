@@ -147,8 +147,8 @@ pub fn queue(max: Option<u32>) -> &'static str {
 
 pub fn discipline(discipline: QueueDiscipline) -> &'static str {
     match discipline {
-        QueueDiscipline::OldestFirst => "The oldest (FIFO)",
-        QueueDiscipline::NewestFirst => "The newest (LIFO)",
+        QueueDiscipline::Fifo => "The oldest (FIFO)",
+        QueueDiscipline::Lifo => "The newest (LIFO)",
     }
 }
 
@@ -288,7 +288,7 @@ pub fn describe(run: &Run, at: Tick) -> String {
     let breaker = snapshot.breaker.map(|view| format!(" The circuit breaker is {}.", breaker_state(view.state)));
     let breaker = breaker.unwrap_or_default();
 
-    let requests = pluralise_large(run.settings().asked_per_s.into(), "new request");
+    let requests = pluralise_large(run.settings().arrival_rate.into(), "new request");
     let retries = counted(snapshot.n_retries.into(), "retry", "retries");
     let replies = counted(sum_last_second(run, at, |slot| slot.n_answered).into(), "reply", "replies");
     let queued = counted(snapshot.queue.n_requests.into(), "request is", "requests are");
@@ -304,13 +304,13 @@ pub fn describe(run: &Run, at: Tick) -> String {
 /// Builds the capacity model from a run's servers and clients and the given service time.
 pub fn service(settings: &Settings, service_time: Tick) -> Service {
     Service {
-        load: settings.asked_per_s,
+        load: settings.arrival_rate,
         servers: settings.n_servers.into(),
-        work: service_time,
+        service_time,
         timeout: settings.timeout,
         tries: settings.n_tries,
         hits_percent: 0,
-        database: settings.asked_per_s,
+        database: settings.arrival_rate,
     }
 }
 
@@ -451,8 +451,8 @@ fn blocked_permille(run: &Run) -> u32 {
     let is_down =
         |at: usize| matches!(run.incident_at(Tick(at as u64 * SLOT.0)), Some(Incident::Stopped | Incident::Down));
     let slots = outcome.slots.iter().enumerate().filter(|(at, _)| !is_down(*at));
-    let blocked: u64 = slots.map(|(_, slot)| u64::from(slot.n_cut_off)).sum();
-    (blocked * 1_000 / outcome.sum(|slot| slot.n_asked).max(1)) as u32
+    let blocked: u64 = slots.map(|(_, slot)| u64::from(slot.n_short_circuited)).sum();
+    (blocked * 1_000 / outcome.sum(|slot| slot.n_arrivals).max(1)) as u32
 }
 
 /// Returns the rows of the results table as (name, value).
@@ -461,7 +461,8 @@ pub fn results(run: &Run) -> Vec<[String; 2]> {
     let outcome = &run.outcome;
     let [asked, answered, failed, rest @ .., by_formula, shortest] =
         measures(run).map(|(name, _, value)| [name.to_owned(), value]);
-    let n_open = outcome.sum(|slot| slot.n_asked).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
+    let n_open =
+        outcome.sum(|slot| slot.n_arrivals).saturating_sub(outcome.sum(|slot| slot.n_answered + slot.n_failed));
     let waiting = ["Clients still waiting when the run ends".to_owned(), format_thousands(n_open)];
     let has_incident = settings.reaches_incident();
     let recovered = if has_incident { run_recovered(run) } else { NO_INCIDENT.to_owned() };
@@ -477,7 +478,7 @@ fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
     let sum = |count| format_thousands(outcome.sum(count));
 
     [
-        ("New requests", "People who asked", sum(|slot| slot.n_asked)),
+        ("New requests", "People who asked", sum(|slot| slot.n_arrivals)),
         ("Replies in time, in total", "Requests answered in time", sum(|slot| slot.n_answered)),
         ("Failed requests", "People who got no answer", sum(|slot| slot.n_failed)),
         (
@@ -489,7 +490,11 @@ fn measures(run: &Run) -> [(&'static str, &'static str, String); 12] {
         ("Wasted work", "Work for nobody", percent_rounded_down(outcome.wasted_permille(), 1_000)),
         ("Attempts per request", "Load multiplied by", times(outcome.load_permille())),
         ("Rejected by the service", "Requests refused by the service", sum(|slot| slot.n_refused)),
-        ("Blocked by the circuit breaker", "Requests stopped by the circuit breaker", sum(|slot| slot.n_cut_off)),
+        (
+            "Blocked by the circuit breaker",
+            "Requests stopped by the circuit breaker",
+            sum(|slot| slot.n_short_circuited),
+        ),
         ("Circuit breaker", "Circuit breaker", breaker_openings(run)),
         ("Time to recover, by formula", "Closed form, recovered", closed_form(run)),
         (
@@ -505,7 +510,7 @@ fn breaker_openings(run: &Run) -> String {
         return "there is none".to_owned();
     }
 
-    let mut opened = run.outcome.events.iter().filter(|event| event.what == EventKind::Opened);
+    let mut opened = run.outcome.events.iter().filter(|event| event.kind == EventKind::Opened);
     let Some(first) = opened.next() else { return "never opened".to_owned() };
     format!("first opened at {}; opened {} in all", short_seconds(first.at), pluralise(opened.count() + 1, "time"))
 }
@@ -531,7 +536,7 @@ fn closed_form(run: &Run) -> String {
     let prediction = match run.inputs.closed_form() {
         None => return "no formula".to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short to start a storm".to_owned(),
-        Some(ClosedForm::Back(after)) => in_seconds(after, 0),
+        Some(ClosedForm::Recovers(after)) => in_seconds(after, 0),
         Some(ClosedForm::Never) => "never".to_owned(),
     };
     if storm::is_rough(settings) {
@@ -545,7 +550,7 @@ fn closed_form(run: &Run) -> String {
 pub fn report(run: &Run) -> String {
     let measures = measures(run).map(|(_, name, value)| format!("{name}: {value}"));
     let results = std::iter::once(format!("Recovered: {}", report_recovered(run))).chain(measures);
-    let events = run.events().map(|event| format!("{}: {}", short_seconds(event.at), event.what));
+    let events = run.events().map(|event| format!("{}: {}", short_seconds(event.at), event.kind));
     // Content files use ordinary spaces.
     results.chain(events).collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
@@ -558,7 +563,7 @@ pub fn trial_result(trial: &TrialResult) -> [String; 2] {
         match trial.recovery_time {
             Some(mean) if mean.value < 0.5 => "at once".to_owned(),
             Some(mean) => {
-                details.push(format!("± {} s", fixed(mean.half, 0)));
+                details.push(format!("± {} s", fixed(mean.half_width, 0)));
                 format!("{} s", fixed(mean.value, 0))
             }
             None => "recovered".to_owned(),
@@ -573,7 +578,7 @@ pub fn trial_result(trial: &TrialResult) -> [String; 2] {
     if (1..trial.n_runs).contains(&trial.n_recovered) {
         details.push(format!("in {} of {} runs", trial.n_recovered, trial.n_runs));
     }
-    if let Some(ClosedForm::Back(after)) = trial.formula {
+    if let Some(ClosedForm::Recovers(after)) = trial.formula {
         details.push(format!("formula: {}", in_seconds(after, 0)));
     }
     [headline, details.join(", ")].map(|text| text.replace(" s", "\u{a0}s"))
@@ -586,7 +591,7 @@ pub fn contention_cells([writes, seconds]: [Option<Mean>; 2]) -> Vec<String> {
 
 fn mean(mean: Option<Mean>, decimals: u32) -> String {
     match mean {
-        Some(mean) => format!("{} ± {}", fixed(mean.value, decimals), fixed(mean.half, decimals)),
+        Some(mean) => format!("{} ± {}", fixed(mean.value, decimals), fixed(mean.half_width, decimals)),
         None => "one run only".to_owned(),
     }
 }

@@ -113,8 +113,8 @@ fn history_cells(transcript: &Transcript, now: Tick) -> Vec<HistoryCell> {
         operation_cell(operation, anomaly.is_some_and(|(_, at)| (*at).min(end) <= now), end)
     });
     let faults = transcript.steps().iter().filter_map(|step| {
-        let label = fault_label(&step.deed)?;
-        let sentence = action_caption(&step.deed, Names::LETTERS) + ".";
+        let label = fault_label(&step.action)?;
+        let sentence = action_caption(&step.action, Names::LETTERS) + ".";
         let at = step.at.min(end);
         Some(HistoryCell { at, row: N_CLIENTS, status: OpStatus::Ok, value: String::new(), label, sentence })
     });
@@ -125,7 +125,7 @@ fn history_cells(transcript: &Transcript, now: Tick) -> Vec<HistoryCell> {
 
 fn operation_cell(operation: &Operation, is_anomaly: bool, end: Tick) -> HistoryCell {
     let is_done = matches!(operation.outcome, Outcome::Done(_));
-    let is_write = operation.action.is_write();
+    let is_write = operation.command.is_write();
     let value = operation_value(operation);
     let request = request_phrase(operation, &value);
     let result = if value == NO_VALUE { "nothing" } else { &value };
@@ -150,7 +150,7 @@ fn operation_cell(operation: &Operation, is_anomaly: bool, end: Tick) -> History
 
 /// Formats what an operation wrote or read.
 fn operation_value(operation: &Operation) -> String {
-    match &operation.action {
+    match &operation.command {
         Command::Write(value) => value.to_string(),
         Command::Increment(by) => format!("+{by}"),
         _ => {
@@ -164,7 +164,7 @@ fn operation_value(operation: &Operation) -> String {
 fn request_phrase(operation: &Operation, value: &str) -> String {
     let client = CLIENT_NAMES[usize::from(operation.client) % CLIENT_NAMES.len()];
     let server = char::from(b'A' + operation.replica);
-    match &operation.action {
+    match &operation.command {
         Command::Read => format!("{client}’s read at {server}"),
         Command::Increment(by) => format!("{client}’s increment by {by} at {server}"),
         _ => format!("{client}’s write of {value} at {server}"),
@@ -177,7 +177,7 @@ fn fault_label(action: &Action) -> Option<String> {
     Some(match action {
         Action::Crash(server) => of_server(server, "crash"),
         Action::Restart(server) => of_server(server, "restart"),
-        Action::Stand(server) => of_server(server, "stands"),
+        Action::ElectionTimeout(server) => of_server(server, "stands"),
         Action::Slow(server, by) => of_server(server, if *by > Tick::ZERO { "slow" } else { "normal" }),
         Action::Skew(server, _) => of_server(server, "skew"),
         Action::Partition(_) => "partition".to_owned(),
@@ -186,7 +186,7 @@ fn fault_label(action: &Action) -> Option<String> {
         Action::Release(_) => "deliver".to_owned(),
         Action::Drop(_) => "drop".to_owned(),
         Action::Duplicate(_) => "duplicate".to_owned(),
-        Action::Ask(_) => return None,
+        Action::Request(_) => return None,
     })
 }
 

@@ -147,7 +147,7 @@ impl RunView<'_> {
         }
 
         let buttons = (0..self.challenge.n_servers).map(|server| {
-            let onclick = on_action.reform(move |_: MouseEvent| Action::Stand(server));
+            let onclick = on_action.reform(move |_: MouseEvent| Action::ElectionTimeout(server));
             let name = char::from(b'A' + server);
             let label = format!("Start an election at {name}");
             html! { <button key={server} type="button" aria-label={label} {onclick}>{ name }</button> }
@@ -187,7 +187,7 @@ impl RunView<'_> {
             let (server, text) = sentence.split_once(' ').unwrap_or_default();
             format!("{:>5} ms  {}  {text}\n", ms(event.at), with_display_names(server))
         };
-        let notes = transcript.events().iter().filter(|event| matches!(event.what, EventKind::Noted { .. }));
+        let notes = transcript.events().iter().filter(|event| matches!(event.kind, EventKind::Noted { .. }));
         let output: String = notes.map(line).collect();
         if output.is_empty() {
             return placeholder();

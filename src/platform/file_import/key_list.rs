@@ -66,7 +66,7 @@ fn line_of(row: &Row) -> u32 {
 /// Returns the layout that the lab's parser would detect from this row.
 fn layout_of(row: &Row, separator: char) -> Layout {
     let names: Vec<&str> = row.iter().map(|(name, _)| name.trim()).collect();
-    Layout { comma: separator as u8, ..Layout::detect(names.join(",").as_bytes()) }
+    Layout { separator: separator as u8, ..Layout::detect(names.join(",").as_bytes()) }
 }
 
 fn is_header(row: &Row, separator: char) -> bool {
@@ -93,7 +93,7 @@ fn choose_column(rows: &[Row], separator: char, options: ImportOptions) -> Resul
         return Ok((Layout::LINES, 0));
     }
 
-    let layout = Layout { format: Format::Table, comma: separator as u8, n_fields, key, numbers: [None; 3] };
+    let layout = Layout { format: Format::Table, separator: separator as u8, n_fields, key, numbers: [None; 3] };
     let line = line_of(&rows[0]);
     if !has_header {
         return Ok((layout, line - 1));

@@ -124,12 +124,12 @@ pub fn describe_action_among(server_names: &[&'static str], action: &Action) -> 
             None => "The partition has healed.".to_owned(),
         },
         Action::Heal(None) => "The partition has healed.".to_owned(),
-        Action::Stand(replica) => format!("{} starts an election.", server(replica)),
+        Action::ElectionTimeout(replica) => format!("{} starts an election.", server(replica)),
         Action::Hold(_) => "The network is delaying messages.".to_owned(),
         Action::Release(_) => "The delayed messages are delivered.".to_owned(),
         Action::Drop(_) => "The network drops a message.".to_owned(),
         Action::Duplicate(_) => "The network duplicates a message.".to_owned(),
-        Action::Ask(request) => format!("{} sends a request.", name(Endpoint::Client(request.client))),
+        Action::Request(request) => format!("{} sends a request.", name(Endpoint::Client(request.client))),
     }
 }
 
@@ -149,12 +149,12 @@ pub fn name_action(server_names: &[&'static str], action: &Action) -> String {
         Action::Partition(links) => of_link("Cut", links, "Partition the network"),
         Action::Heal(Some(links)) => of_link("Repair", links, "Heal the network"),
         Action::Heal(None) => "Heal the network".to_owned(),
-        Action::Stand(replica) => format!("Let {} start an election", server(replica)),
+        Action::ElectionTimeout(replica) => format!("Let {} start an election", server(replica)),
         Action::Hold(_) => "Delay messages".to_owned(),
         Action::Release(_) => "Deliver the delayed messages".to_owned(),
         Action::Drop(_) => "Drop a message".to_owned(),
         Action::Duplicate(_) => "Duplicate a message".to_owned(),
-        Action::Ask(_) => "Send a request".to_owned(),
+        Action::Request(_) => "Send a request".to_owned(),
     }
 }
 

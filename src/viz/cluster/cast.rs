@@ -87,7 +87,7 @@ fn first_partition(steps: &[Step], n_servers: u8) -> Option<Vec<Vec<u8>>> {
         (0..n_servers).filter(|server| side.contains(&Endpoint::Replica(*server))).collect()
     };
     steps.iter().find_map(|step| {
-        let mut groups: Vec<Vec<u8>> = match &step.deed {
+        let mut groups: Vec<Vec<u8>> = match &step.action {
             Action::Partition(Links::Between(sides)) => sides.iter().map(servers_in).collect(),
             Action::Partition(Links::From(from, to)) => vec![servers_in(from), servers_in(to)],
             _ => return None,

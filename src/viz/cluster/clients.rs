@@ -21,7 +21,7 @@ pub fn with_clients(setup: Setup, n_clients: u8, delay: Tick, timeout: Tick) -> 
     Setup {
         n_clients,
         network: NetworkSetup { client_delay: delay, ..setup.network },
-        patience: timeout,
+        client_timeout: timeout,
         n_events_max: EVENTS_MAX,
         ..setup
     }
@@ -65,7 +65,7 @@ pub struct ClientHistory {
 impl CompletedOp {
     fn new(facts: &RunFacts, op: usize, anomaly: Option<Anomaly>, newest: &TimeSeries<i64>) -> CompletedOp {
         let operation = &facts.operations()[op];
-        let is_read = !operation.action.is_write();
+        let is_read = !operation.command.is_write();
         let status = if is_read && anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::StaleRead) {
             OpStatus::Anomaly
         } else if operation.outcome.is_done() {
@@ -183,7 +183,7 @@ fn problems_by_op(facts: &RunFacts) -> Vec<Problems> {
 fn newest_acknowledged(operations: &[Operation], initial: i64) -> TimeSeries<i64> {
     let mut acked: Vec<(Tick, i64)> = Vec::new();
     for operation in operations.iter().filter(|operation| operation.outcome.is_done()) {
-        if let (Command::Write(value), Some(returned)) = (&operation.action, operation.returned) {
+        if let (Command::Write(value), Some(returned)) = (&operation.command, operation.returned) {
             acked.push((returned, Value::number(Some(value))));
         }
     }
@@ -200,7 +200,7 @@ fn newest_acknowledged(operations: &[Operation], initial: i64) -> TimeSeries<i64
 }
 
 fn request_speech(operation: &Operation) -> Speech {
-    if operation.action.is_write() {
+    if operation.command.is_write() {
         Speech::with_value("Write", written_value(operation), ValueStyle::Latest, Expression::Calm)
     } else {
         Speech::from_text("Read", Expression::Calm)
@@ -209,7 +209,7 @@ fn request_speech(operation: &Operation) -> Speech {
 
 /// Returns the number in a plain write, or else 0.
 fn written_value(operation: &Operation) -> i64 {
-    if let Command::Write(value) = &operation.action { Value::number(Some(value)) } else { 0 }
+    if let Command::Write(value) = &operation.command { Value::number(Some(value)) } else { 0 }
 }
 
 /// Returns the newest one or two values that a read saw, the older first. A read of nothing gives the `initial` value.
@@ -234,7 +234,7 @@ pub fn marks_of_client(facts: &RunFacts, client: u8) -> Vec<ClientResult> {
     let is_number = |value: &Value| matches!(value, Value::Number(_));
     for mark in &mut marks {
         let operation = mark.origin.map(|(_, op)| facts.operation(op));
-        let has_number = operation.is_some_and(|operation| match &operation.action {
+        let has_number = operation.is_some_and(|operation| match &operation.command {
             Command::Write(value) => is_number(value),
             Command::Read => operation.outcome.seen().iter().all(|seen| is_number(&seen.value)),
             _ => false,

@@ -16,7 +16,7 @@ pub fn message_hops<P: Protocol>(
     trace: &Trace<P>,
     glyph_of: impl Fn(&P::Message) -> Option<(MessageGlyph, bool)>,
 ) -> Vec<MessageHop> {
-    let hops = trace.messages().filter_map(|(record, payload)| {
+    let hops = trace.messages_with_payloads().filter_map(|(record, payload)| {
         let (glyph, is_write) = match payload {
             Payload::Peer(message) => glyph_of(message)?,
             other => client_glyph(other, &trace.operations)?,
@@ -28,7 +28,7 @@ pub fn message_hops<P: Protocol>(
 
 fn hop(record: &MessageRecord, glyph: MessageGlyph, is_write: bool, steps: &[Step]) -> MessageHop {
     // A message that was held arrives late.
-    let arrived = if record.fate == DeliveryStatus::Delivered { record.ended } else { None };
+    let arrived = if record.status == DeliveryStatus::Delivered { record.ended } else { None };
     MessageHop {
         from: to_participant(record.from),
         to: to_participant(record.to),
@@ -53,7 +53,7 @@ fn client_glyph<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(Me
             _ => (MessageGlyph::Request, false),
         }),
         Payload::Answer(answer) => {
-            let is_write = operations.get(answer.op.0 as usize).is_some_and(|operation| operation.action.is_write());
+            let is_write = operations.get(answer.op.0 as usize).is_some_and(|operation| operation.command.is_write());
             Some(match (&answer.outcome, is_write) {
                 (Outcome::Done(_), true) => (MessageGlyph::Ack, true),
                 (Outcome::Done(seen), false) => match &seen[..] {
@@ -83,13 +83,13 @@ pub fn to_participant(endpoint: Endpoint) -> Participant {
 /// crashed server drops it on arrival.
 pub fn lost_at(record: &MessageRecord, steps: &[Step]) -> Option<Tick> {
     let middle = Tick(record.sent.0.midpoint(record.due.0));
-    match record.fate {
-        DeliveryStatus::Underway | DeliveryStatus::Delivered => None,
+    match record.status {
+        DeliveryStatus::InFlight | DeliveryStatus::Delivered => None,
         DeliveryStatus::Down | DeliveryStatus::Dropped => record.ended,
         DeliveryStatus::Lost => Some(middle),
-        DeliveryStatus::Cut => {
+        DeliveryStatus::Partitioned => {
             let is_cause =
-                |step: &&Step| step.at <= record.due && partitions_link(&step.deed, (record.from, record.to));
+                |step: &&Step| step.at <= record.due && partitions_link(&step.action, (record.from, record.to));
             let partitioned_at = steps.iter().filter(is_cause).map(|step| step.at).max();
             Some(partitioned_at.unwrap_or_default().max(middle).min(record.due))
         }

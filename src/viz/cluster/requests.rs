@@ -44,8 +44,8 @@ pub struct Requests {
 impl Requests {
     pub fn from_operations(operations: &[Operation]) -> Requests {
         let mut requests = Requests::default();
-        for Operation { client, action, key, invoked, returned, .. } in operations {
-            let kind = match action {
+        for Operation { client, command, key, invoked, returned, .. } in operations {
+            let kind = match command {
                 Command::Read => RequestKind::Read,
                 Command::Write(Value::Number(value)) => RequestKind::Write(*value),
                 _ => RequestKind::Update,

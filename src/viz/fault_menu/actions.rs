@@ -101,7 +101,7 @@ fn with_fresh_writes(buttons: &[ClientOpButton], recording: &dyn Recording) -> V
 
 /// Returns a number greater than any written in the run.
 fn fresh_value(recording: &dyn Recording) -> Value {
-    let numbers = recording.operations().iter().filter_map(|operation| match operation.action {
+    let numbers = recording.operations().iter().filter_map(|operation| match operation.command {
         Command::Write(Value::Number(number)) => Some(number),
         _ => None,
     });
@@ -178,7 +178,7 @@ fn request_choices(client: u8, replica: Option<u8>, menu_options: &MenuOptions) 
     let ask = |op_button: &ClientOpButton| {
         let name =
             if replica.is_some() { strings::ask_here(op_button.label, client) } else { op_button.label.to_owned() };
-        (name, Action::Ask(ClientRequest { client, replica, key: op_button.key, action: op_button.action.clone() }))
+        (name, Action::Request(ClientRequest { client, replica, key: op_button.key, action: op_button.action.clone() }))
     };
     menu_options.operations.iter().map(ask).collect()
 }
@@ -263,7 +263,7 @@ const MESSAGES_MAX: usize = 60;
 fn message_field(index: &TraceIndex, message: MessageId, at: Tick, controls: &ClusterControls) -> Html {
     let in_flight = index.in_flight(at);
     let mut options: Vec<(String, String)> = Vec::new();
-    if !in_flight.contains(&message) && (message.0 as usize) < index.recording().journeys().len() {
+    if !in_flight.contains(&message) && (message.0 as usize) < index.recording().messages().len() {
         options.push((message.to_string(), strings::not_in_flight(index, message)));
     }
     let named = |message: &MessageId| (message.to_string(), strings::message_summary(index, *message));

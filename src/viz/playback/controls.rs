@@ -137,8 +137,8 @@ fn marks(index: &TraceIndex, end: Tick) -> Html {
     let mut requests = String::new();
     for (at, step) in index.steps_until(end) {
         let x = at.0.saturating_mul(1_000) / end.0.max(1);
-        match step.deed {
-            Action::Ask(_) => requests.push_str(&format!("M{x} 3v4")),
+        match step.action {
+            Action::Request(_) => requests.push_str(&format!("M{x} 3v4")),
             _ => faults.push_str(&format!("M{x} 0v10")),
         }
     }

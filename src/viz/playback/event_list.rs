@@ -22,7 +22,7 @@ struct EventList {
 /// no log line.
 pub fn index_from_events(stops: Vec<(Tick, String)>, fingerprint: String, end: Tick) -> Rc<TraceIndex> {
     let noted = |note: usize| EventKind::Noted { replica: 0, note: note as u32 };
-    let events = stops.iter().enumerate().map(|(at, stop)| Event { at: stop.0, what: noted(at) }).collect();
+    let events = stops.iter().enumerate().map(|(at, stop)| Event { at: stop.0, kind: noted(at) }).collect();
     let sentences = stops.into_iter().map(|(_, sentence)| sentence).collect();
     TraceIndex::new(Rc::new(EventList { events, sentences, fingerprint, end }))
 }
@@ -32,7 +32,7 @@ impl Recording for EventList {
         &self.events
     }
 
-    fn journeys(&self) -> &[MessageRecord] {
+    fn messages(&self) -> &[MessageRecord] {
         &[]
     }
 
@@ -65,7 +65,7 @@ impl Recording for EventList {
     }
 
     fn sentence(&self, event: &Event) -> String {
-        let EventKind::Noted { note, .. } = event.what else { return String::new() };
+        let EventKind::Noted { note, .. } = event.kind else { return String::new() };
         self.sentences.get(note as usize).cloned().unwrap_or_default()
     }
 
@@ -73,7 +73,7 @@ impl Recording for EventList {
         self.fingerprint.clone()
     }
 
-    fn is_told(&self, event: &Event) -> bool {
+    fn is_logged(&self, event: &Event) -> bool {
         !self.sentence(event).is_empty()
     }
 }

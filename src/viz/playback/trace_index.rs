@@ -51,7 +51,7 @@ impl TraceIndex {
 
     /// Returns whether any message is hidden.
     pub fn hides_messages(&self) -> bool {
-        let sent = || (0..).map(MessageId).take(self.recording.journeys().len());
+        let sent = || (0..).map(MessageId).take(self.recording.messages().len());
         !self.shows_routine && sent().any(|message| self.recording.is_routine(message))
     }
 
@@ -66,25 +66,25 @@ impl TraceIndex {
         let mut steps = Vec::new();
         let is_shown = |message: MessageId| shows_routine || !recording.is_routine(message);
         for (event_index, event) in (0..).zip(recording.events()) {
-            if event.what.message().is_some_and(|message| !is_shown(message)) {
+            if event.kind.message().is_some_and(|message| !is_shown(message)) {
                 continue;
             }
             if stops.last() != Some(&event.at) {
                 stops.push(event.at);
             }
-            if recording.is_told(event) {
+            if recording.is_logged(event) {
                 lines.push(event_index);
             }
-            if matches!(event.what, EventKind::Step(_)) {
+            if matches!(event.kind, EventKind::Step(_)) {
                 steps.push(event_index);
             }
         }
 
         Rc::new(TraceIndex {
             end: recording.end().max(stops.last().copied().unwrap_or_default()),
-            visible_until: visible_until(recording.journeys()),
-            slots: assign_slots(recording.journeys(), is_shown),
-            adjacency: adjacency(recording.journeys()),
+            visible_until: visible_until(recording.messages()),
+            slots: assign_slots(recording.messages(), is_shown),
+            adjacency: adjacency(recording.messages()),
             leaderships: leadership_intervals(&*recording),
             recording,
             steps,
@@ -97,7 +97,7 @@ impl TraceIndex {
     /// Returns the steps executed up to and including `at`, with their times.
     pub fn steps_until(&self, at: Tick) -> impl Iterator<Item = (Tick, &Step)> {
         let events = self.steps.iter().map(|event| &self.recording.events()[*event as usize]);
-        events.take_while(move |event| event.at <= at).filter_map(|event| match event.what {
+        events.take_while(move |event| event.at <= at).filter_map(|event| match event.kind {
             EventKind::Step(step) => Some((event.at, self.recording.steps().get(usize::from(step))?)),
             _ => None,
         })
@@ -106,7 +106,7 @@ impl TraceIndex {
     /// Returns a range of message indices that includes all those visible between two times.
     pub fn messages_near(&self, from: Tick, to: Tick) -> Range<usize> {
         let first = self.visible_until.partition_point(|until| *until < from);
-        first..self.recording.journeys().partition_point(|record| record.sent <= to).max(first)
+        first..self.recording.messages().partition_point(|record| record.sent <= to).max(first)
     }
 
     /// Returns the leadership intervals; empty for leaderless protocols.
@@ -162,12 +162,12 @@ impl TraceIndex {
 
     /// Returns the messages in flight or held at `at`, in send order.
     pub fn in_flight(&self, at: Tick) -> Vec<MessageId> {
-        let records = self.recording.journeys();
+        let records = self.recording.messages();
         let n_sent = records.partition_point(|record| record.sent <= at);
-        let is_underway = |record: &MessageRecord| record.ended.is_none_or(|ended| ended > at);
+        let is_in_flight = |record: &MessageRecord| record.ended.is_none_or(|ended| ended > at);
         (0..)
             .zip(&records[..n_sent])
-            .filter(|(_, record)| is_underway(record))
+            .filter(|(_, record)| is_in_flight(record))
             .map(|(id, _)| MessageId(id))
             .filter(|message| self.shows(*message))
             .collect()
@@ -186,16 +186,16 @@ impl TraceIndex {
     /// Returns the message visible in a slot at `at`.
     pub fn message_in_slot(&self, slot: usize, at: Tick) -> Option<MessageId> {
         let messages = &self.slots[slot];
-        let n_sent = messages.partition_point(|message| self.recording.journey(*message).sent <= at);
+        let n_sent = messages.partition_point(|message| self.recording.message_record(*message).sent <= at);
         let message = messages[n_sent.checked_sub(1)?];
-        (at < disappears_at(self.recording.journey(message))).then_some(message)
+        (at < disappears_at(self.recording.message_record(message))).then_some(message)
     }
 }
 
 /// Returns the time from which a lost message is drawn as lost.
 pub fn lost_from(record: &MessageRecord) -> Option<Tick> {
-    match (record.fate, record.ended) {
-        (DeliveryStatus::Underway | DeliveryStatus::Delivered, _) | (_, None) => None,
+    match (record.status, record.ended) {
+        (DeliveryStatus::InFlight | DeliveryStatus::Delivered, _) | (_, None) => None,
         (_, Some(ended)) if ended == record.sent => Some(Tick(record.sent.0.midpoint(record.due.0))),
         (_, ended) => ended,
     }
@@ -280,7 +280,7 @@ mod tests {
             let at = Tick(half_ms * 500);
             let seen: Vec<MessageId> =
                 (0..index.n_slots()).filter_map(|slot| index.message_in_slot(slot, at)).collect();
-            for (id, record) in (0..).zip(index.recording().journeys()) {
+            for (id, record) in (0..).zip(index.recording().messages()) {
                 let is_seen = record.sent <= at && at < disappears_at(record);
                 assert_eq!(seen.contains(&MessageId(id)), is_seen, "m{id} at {at:?}");
             }
@@ -290,9 +290,9 @@ mod tests {
     #[test]
     fn a_message_lost_when_sent_is_drawn_up_to_the_midpoint() {
         let index = small_run().index();
-        assert_eq!(lost_from(index.recording().journey(MessageId(2))), Some(ms(4)));
-        assert_eq!(lost_from(index.recording().journey(MessageId(4))), Some(ms(8)), "lost where it arrives");
-        assert_eq!(lost_from(index.recording().journey(MessageId(3))), None);
+        assert_eq!(lost_from(index.recording().message_record(MessageId(2))), Some(ms(4)));
+        assert_eq!(lost_from(index.recording().message_record(MessageId(4))), Some(ms(8)), "lost where it arrives");
+        assert_eq!(lost_from(index.recording().message_record(MessageId(3))), None);
     }
 
     #[test]

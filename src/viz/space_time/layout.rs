@@ -96,7 +96,7 @@ impl Window {
 
     /// Returns a window around `at` with about `MESSAGES_EASY` messages. Short runs are shown whole.
     pub fn near(index: &TraceIndex, at: Tick) -> Window {
-        let records = index.recording().journeys();
+        let records = index.recording().messages();
         let n_messages = records.len() as u64;
         let end = index.end().max(Tick::from_micros(1));
         if n_messages <= MESSAGES_EASY * 3 / 2 {
@@ -188,7 +188,7 @@ impl SpaceTimeLayout {
     fn arrows(&self, index: &TraceIndex) -> Vec<Arrow> {
         let near = index.messages_near(self.window.from, self.window.to).map(|id| MessageId(id as u32));
         let shown = near.filter(|message| index.shows(*message));
-        shown.filter_map(|message| self.arrow(message, index.recording().journey(message))).collect()
+        shown.filter_map(|message| self.arrow(message, index.recording().message_record(message))).collect()
     }
 
     fn arrow(&self, message: MessageId, record: &MessageRecord) -> Option<Arrow> {
@@ -204,7 +204,7 @@ impl SpaceTimeLayout {
         let end_y = if lost.is_some() { start + covered(destination - start, record, until) } else { destination };
         let end = if lost.is_some() {
             ArrowEnd::Lost
-        } else if record.fate == DeliveryStatus::Underway {
+        } else if record.status == DeliveryStatus::InFlight {
             ArrowEnd::Open
         } else {
             ArrowEnd::Arrived
@@ -244,7 +244,7 @@ impl SpaceTimeLayout {
         let last = index.n_lines_until(self.window.to);
         let note = |line: usize| {
             let event = index.line(line)?;
-            let EventKind::Noted { replica, .. } = event.what else { return None };
+            let EventKind::Noted { replica, .. } = event.kind else { return None };
             Some((line, (self.x(event.at), self.lane(Endpoint::Replica(replica)))))
         };
         (first..last).filter_map(note).collect()

@@ -324,7 +324,7 @@ fn labels(index: &TraceIndex, layout: &SpaceTimeLayout) -> Vec<Html> {
 }
 
 fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
-    let record = index.recording().journey(arrow.message);
+    let record = index.recording().message_record(arrow.message);
     let title = format!(
         "{} ms: {} ({})",
         ms(record.sent),
@@ -336,7 +336,7 @@ fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
 
 fn operation(bar: &Bar, index: &TraceIndex) -> Html {
     let Some(operation) = index.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
-    let request = operation.action.describe(operation.key);
+    let request = operation.command.describe(operation.key);
     let (class, sign) = if operation.outcome.is_answer() { ("bar", "") } else { ("bar failed", "✗ ") };
     let text = format!("{sign}{request} → {}", strings::answer(index.recording(), operation));
     let n_max = usize::try_from((bar.label_width - 60) / CHAR_WIDTH).unwrap_or_default();

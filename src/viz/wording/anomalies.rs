@@ -66,12 +66,12 @@ impl Wording<'_> {
 
     fn state_stale_read(&self, op: OpId, missed: OpId) -> String {
         let client = self.client(op);
-        let saw = match self.facts.operation(op).action {
+        let saw = match self.facts.operation(op).command {
             Command::Read => format!("{client} got"),
             _ => format!("{client}’s withdrawal saw"),
         };
 
-        let is_value = matches!(self.facts.operation(missed).action, Command::Write(_));
+        let is_value = matches!(self.facts.operation(missed).command, Command::Write(_));
         let owner = if is_value { String::new() } else { format!("{}’s ", self.client(missed)) };
         let was = self.agreeing_with(missed, ["was", "were"]);
         format!("{saw} {}, although {owner}{} {was} already saved.", self.got(op), self.written(missed))
@@ -101,7 +101,7 @@ impl Wording<'_> {
                 format!("Why {} the {} lost?", self.agreeing_with(op, ["was", "were"]), self.written(op))
             }
             AnomalyKind::TwoLeaders => "Why were there two leaders?".to_owned(),
-            AnomalyKind::StaleRead => match (&operation.action, &self.facts.operation(witness).action) {
+            AnomalyKind::StaleRead => match (&operation.command, &self.facts.operation(witness).command) {
                 (Command::Read, Command::Write(value)) => {
                     format!("Why did {client} get {} instead of {value}?", self.got(op))
                 }

@@ -175,7 +175,7 @@ impl Wording<'_> {
     /// States the result of a request that was served.
     pub fn achievement(&self, op: OpId) -> String {
         let operation = self.facts.operation(op);
-        match operation.action {
+        match operation.command {
             Command::Read => format!("{} got {}.", self.client(op), self.got(op)),
             _ if operation.outcome.is_done() => format!("{} succeeded.", self.request(op)),
             _ => format!("{} was declined.", self.request(op)),
@@ -190,7 +190,7 @@ impl Wording<'_> {
         let has_failed = write.is_some_and(|write| {
             !write.outcome.is_done() && write.returned.is_some_and(|at| Some(at) <= operation.returned)
         });
-        match operation.action {
+        match operation.command {
             Command::Read if has_failed => sentence + " That write had timed out, but it was stored.",
             _ => sentence,
         }

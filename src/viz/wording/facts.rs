@@ -80,7 +80,7 @@ impl Wording<'_> {
 
     /// Says who missed a request and why.
     pub(super) fn misses(&self, op: OpId, misses: &[Miss], voice: Voice) -> String {
-        let is_read = self.facts.operation(op).action == Command::Read;
+        let is_read = self.facts.operation(op).command == Command::Read;
         let subject = if is_read { self.request(op) } else { self.the_write(op) };
 
         let sentences = misses.iter().enumerate().map(|(nth, miss)| {
@@ -250,14 +250,14 @@ impl Wording<'_> {
         let newer = if differ && lacks.is_none() { "the newest of their values, " } else { "" };
         let client = self.client(op);
         let operation = self.facts.operation(op);
-        let result = match (&operation.action, &operation.outcome) {
+        let result = match (&operation.command, &operation.outcome) {
             (Command::Read, _) => format!("{client} got {newer}{}", self.got(op)),
             (_, Outcome::Declined(_)) => format!("{} was declined at a balance of {}", self.request(op), self.got(op)),
             _ => format!("{} started from a balance of {}", self.request(op), self.got(op)),
         };
         match replies.needs {
             Needs::OwnCopy | Needs::Followers(_) => format!("{source}{without}, so {result}."),
-            _ if operation.action != Command::Read => format!("{source}{without}, so {result}."),
+            _ if operation.command != Command::Read => format!("{source}{without}, so {result}."),
             _ => format!("{source}{without}. That {}, so {result}.", self.enough(replies)),
         }
     }
@@ -303,7 +303,7 @@ impl Wording<'_> {
     fn too_few(&self, op: OpId, replies: &Replies) -> String {
         let operation = self.facts.operation(op);
         let server = self.coordinator(replies);
-        let replied = match operation.action {
+        let replied = match operation.command {
             Command::Write(_) => format!("confirmed the {}", self.written(op)),
             Command::Add(_) if replies.is_read => "replied to the read that comes first".to_owned(),
             _ => "replied".to_owned(),

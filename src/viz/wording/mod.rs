@@ -36,7 +36,7 @@ impl Wording<'_> {
 
     /// Names what a write stores, for use after "the": `7`, `bread`, `withdrawal of 80`.
     fn written(&self, op: OpId) -> String {
-        match &self.facts.operation(op).action {
+        match &self.facts.operation(op).command {
             // Without quotes, a seat that is booked for `ana` would read as "Ana’s ana".
             Command::Write(Value::Word(word)) => format!("“{word}”"),
             Command::Write(Value::Set(items)) if items.is_empty() => format!("empty {}", self.facts.operation(op).key),
@@ -52,7 +52,7 @@ impl Wording<'_> {
     fn the_write(&self, op: OpId) -> String {
         let write = self.facts.operation(op);
         let is_twin = |other: &Operation| {
-            (other.key, &other.action) == (write.key, &write.action) && other.client != write.client
+            (other.key, &other.command) == (write.key, &write.command) && other.client != write.client
         };
         let is_ambiguous = !self.is_live && self.facts.operations().iter().any(is_twin);
         if is_ambiguous {
@@ -64,7 +64,7 @@ impl Wording<'_> {
 
     /// Chooses the form that agrees with what a write stores, which may be a plural such as `eggs`.
     fn agreeing_with(&self, op: OpId, [one, several]: [&'static str; 2]) -> &'static str {
-        match &self.facts.operation(op).action {
+        match &self.facts.operation(op).command {
             Command::Add(item) if item.as_str().ends_with('s') && !item.as_str().ends_with("ss") => several,
             _ => one,
         }
@@ -99,7 +99,7 @@ impl Wording<'_> {
     /// Names a request with its client: `Ana’s write of 7`.
     fn request(&self, op: OpId) -> String {
         let client = self.client(op);
-        match self.facts.operation(op).action {
+        match self.facts.operation(op).command {
             Command::Write(_) => format!("{client}’s write of {}", self.written(op)),
             Command::Add(_) => format!("{client}’s addition of {}", self.written(op)),
             _ => format!("{client}’s {}", self.written(op)),
@@ -122,7 +122,7 @@ impl Wording<'_> {
 }
 
 fn noun(operation: &Operation) -> &'static str {
-    match operation.action {
+    match operation.command {
         Command::Read => "read",
         Command::Withdraw(_) => "withdrawal",
         _ => "write",

@@ -53,7 +53,7 @@ impl Wording<'_> {
             return format!("Both have the timestamp {kept}\u{a0}ms, and a fixed order broke the tie.");
         }
 
-        let winner = match self.facts.operation(discard.kept).action {
+        let winner = match self.facts.operation(discard.kept).command {
             Command::Write(_) => format!("The {}", self.written(discard.kept)),
             _ => format!("{}’s version", self.client(discard.kept)),
         };
@@ -68,7 +68,7 @@ impl Wording<'_> {
 
     /// Names the value that a write left, for use after "the".
     pub(super) fn kept(&self, write: OpId) -> String {
-        match self.facts.operation(write).action {
+        match self.facts.operation(write).command {
             Command::Write(_) => self.written(write),
             _ => format!("version with {}’s {}", self.client(write), self.written(write)),
         }

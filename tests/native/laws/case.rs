@@ -71,7 +71,7 @@ impl Case {
     /// Returns the injected faults and repairs, in time order.
     pub fn faults(&self) -> Vec<Step> {
         let mut steps = parse_steps(self.value("do")).0;
-        steps.retain(|step| !matches!(step.deed, Action::Ask(_)));
+        steps.retain(|step| !matches!(step.action, Action::Request(_)));
         steps.sort_by_key(|step| step.at);
         steps
     }

@@ -21,9 +21,9 @@ impl Outages {
         let mut outages = Outages::default();
         for step in faults.iter().filter(|step| step.at <= request.returned) {
             if step.at <= request.invoked {
-                outages.inject(&step.deed);
+                outages.inject(&step.action);
             }
-            outages.repair(&step.deed);
+            outages.repair(&step.action);
         }
         outages
     }

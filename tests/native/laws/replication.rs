@@ -77,7 +77,7 @@ pub const LAWS: &[Law] = &[
         statement: "Requests survive as many crashes as the analysis says",
         check: |case| {
             let faults = case.faults();
-            let has_only_crashes = faults.iter().all(|step| matches!(step.deed, Action::Crash(_)));
+            let has_only_crashes = faults.iter().all(|step| matches!(step.action, Action::Crash(_)));
             given(case.is_live() && case.is_steady() && has_time(case) && has_only_crashes && !faults.is_empty())?;
             let survived = numbers(case.line("Crashes survived:")?);
             let is_covered = |request: &&Request| faults.len() as f64 <= survived[usize::from(request.is_write)];

@@ -28,7 +28,7 @@ fn of_protocol<P: Protocol + 'static>(trace: &AnyTrace, system: &str) -> Vec<Req
             system: system.to_owned(),
             client: operation.client,
             server: operation.replica,
-            is_write: operation.action.is_write(),
+            is_write: operation.command.is_write(),
             invoked: operation.invoked,
             returned: operation.returned?,
             is_answered: operation.outcome.is_answer(),

@@ -133,7 +133,7 @@ impl Bubble<'_> {
         if speech.text == UNKNOWN {
             let is_waiting = latest.is_some_and(|latest| end(latest).is_none());
             let next = self.history.iter().find(|operation| operation.invoked > at);
-            let reads_next = next.is_some_and(|next| next.client == self.client && !next.action.is_write());
+            let reads_next = next.is_some_and(|next| next.client == self.client && !next.command.is_write());
             return (!(self.is_asking && (is_waiting || reads_next))).then_some("asks for no reason");
         }
         let Some(latest) = latest else { return (!speech.text.is_empty()).then_some("speaks before any request") };
@@ -154,8 +154,8 @@ impl Bubble<'_> {
         let has_changed =
             !self.is_asking && self.instant.run.actions.iter().any(|action| returned < action.at && action.at <= at);
         let was_read = self.is_asking || at.0 >= returned.0 + SECOND * self.time_scale;
-        let is_overtaken = !latest.action.is_write()
-            && started().any(|it| it.action.is_write() && it.invoked > returned && (was_read || end(it).is_some()));
+        let is_overtaken = !latest.command.is_write()
+            && started().any(|it| it.command.is_write() && it.invoked > returned && (was_read || end(it).is_some()));
         let is_right = match (latest.outcome.is_done(), written(latest)) {
             (true, Some(value)) => speech.text == "Saved" && has_card(value),
             (true, None) => speech.text == "Got" && has_card(value_read(latest)),
@@ -187,7 +187,7 @@ impl Bubble<'_> {
 }
 
 fn written(operation: &Operation) -> Option<i64> {
-    if let Command::Write(value) = &operation.action { Some(Value::number(Some(value))) } else { None }
+    if let Command::Write(value) = &operation.command { Some(Value::number(Some(value))) } else { None }
 }
 
 fn value_read(operation: &Operation) -> i64 {

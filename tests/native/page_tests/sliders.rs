@@ -31,7 +31,7 @@ fn slide(state: &PageState<Quorum>, at_ms: u32, key: &'static str, size: u32) ->
 }
 
 fn fault(text: &str) -> UserActionKind {
-    UserActionKind::Step(parse_steps(&format!("0 {text}")).0.remove(0).deed)
+    UserActionKind::Step(parse_steps(&format!("0 {text}")).0.remove(0).action)
 }
 
 fn all_sizes() -> impl Iterator<Item = [u32; 3]> {

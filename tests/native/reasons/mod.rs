@@ -80,8 +80,8 @@ fn judge_moments<C: Explained>(query: &str, raw_runs: RawRuns<C>) -> Vec<Judgeme
 }
 
 fn is_fault(step: &Step) -> bool {
-    match step.deed {
-        Action::Ask(_) | Action::Restart(_) | Action::Heal(_) | Action::Release(_) => false,
+    match step.action {
+        Action::Request(_) | Action::Restart(_) | Action::Heal(_) | Action::Release(_) => false,
         Action::Slow(_, by) => by > Tick::ZERO,
         Action::Skew(_, by) => by != 0,
         _ => true,
@@ -92,7 +92,7 @@ fn is_fault(step: &Step) -> bool {
 fn occurs_without_faults<C: Explained>(config: &C, explanation: &Explanation) -> bool {
     let values = settings(config);
     let mut requests = parse_steps(&values["do"]).0;
-    requests.retain(|step| matches!(step.deed, Action::Ask(_)));
+    requests.retain(|step| matches!(step.action, Action::Request(_)));
 
     let mut perfect = config.clone();
     set(&mut perfect, "do", &write_steps(&requests)).expect("valid steps");

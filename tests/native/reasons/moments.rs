@@ -58,8 +58,8 @@ impl Claims<'_> {
     /// Returns a plain write's value as the log has it: `x=7`.
     fn value(&self, op: OpId) -> Option<String> {
         let operation = self.operation(op);
-        let Command::Write(value) = &operation.action else { return None };
-        let is_unique = self.operations.iter().filter(|other| other.action == operation.action).count() == 1;
+        let Command::Write(value) = &operation.command else { return None };
+        let is_unique = self.operations.iter().filter(|other| other.command == operation.command).count() == 1;
         is_unique.then(|| format!("{}={value}", operation.key))
     }
 
@@ -180,21 +180,21 @@ impl Claims<'_> {
         let span = self.span(moment);
         let own_end = |message: &Message| if miss.is_reply { message.from } else { message.to };
         let messages = || raw.messages.iter().filter(|it| own_end(it) == Some(server) && span.contains(&it.sent));
-        let has_fate = |fate| messages().any(|message| message.fate == fate);
+        let has_status = |status| messages().any(|message| message.status == status);
 
         Some(match miss.reason {
-            Reason::Down if miss.is_reply => ("A reply's receiver was down", has_fate(DeliveryStatus::Down)),
+            Reason::Down if miss.is_reply => ("A reply's receiver was down", has_status(DeliveryStatus::Down)),
             Reason::Down => ("A server that was down had crashed", raw.was_down(server, &span)),
             Reason::Cut(_) | Reason::Partition => {
                 ("A link that was cut is the server's", raw.had_a_cut_link(server, &span))
             }
             Reason::Lost => {
-                ("A lost message was lost", has_fate(DeliveryStatus::Lost) || has_fate(DeliveryStatus::Dropped))
+                ("A lost message was lost", has_status(DeliveryStatus::Lost) || has_status(DeliveryStatus::Dropped))
             }
             Reason::Late => ("A late message had been sent", messages().next().is_some()),
             Reason::Unsent(sender) => ("A sender that crashed did so in time", raw.has_crashed(sender, &span)),
             Reason::Erased => ("A log is erased by a crash", raw.has_crashed(server, &span)),
-            Reason::Unconfirmed => ("An unconfirmed request had arrived", has_fate(DeliveryStatus::Delivered)),
+            Reason::Unconfirmed => ("An unconfirmed request had arrived", has_status(DeliveryStatus::Delivered)),
             Reason::Unapplied => {
                 let has_log = ["single_leader", "raft", "multi_leader"].contains(&self.lab);
                 let drop = self.value(moment.op).map(|value| format!("r{server} drops {value}"));
@@ -242,7 +242,7 @@ impl Claims<'_> {
         let value = self.value(moment.op)?;
         let read = self.operation(self.anomaly.op);
         let has_brought_it = |message: &Message| {
-            let is_in_time = message.fate == DeliveryStatus::Delivered && message.ended < Some(read.invoked);
+            let is_in_time = message.status == DeliveryStatus::Delivered && message.ended < Some(read.invoked);
             message.to == Some(server) && message.carries(&value) && is_in_time
         };
         Some(("A server that missed a write had not received it", !self.raw.messages.iter().any(has_brought_it)))
@@ -266,7 +266,7 @@ impl Claims<'_> {
         };
         let Needs::Replicas(size) = replies.needs else { return None };
         // A write-back fails for want of W, and the explanation calls it a second round trip.
-        let may_write_back = operation.action == Command::Read;
+        let may_write_back = operation.command == Command::Read;
         let is_steady = (self.settings)(operation.invoked) == (self.settings)(moment.at);
         let is_named = shortfall != Shortfall::FurtherRound && size == n_needed;
         (!may_write_back && is_steady).then_some(("A failure names the quorum that its coordinator missed", is_named))
@@ -279,7 +279,7 @@ impl Claims<'_> {
             _ => None,
         })?;
         // An update's version records only what its server had, whatever its client had seen.
-        let had_seen = matches!(loser.action, Command::Write(_)) && loser.after.contains(&winner);
+        let had_seen = matches!(loser.command, Command::Write(_)) && loser.after.contains(&winner);
         self.says("concurrent").then_some(("Of concurrent writes, neither had seen the other", !had_seen))
     }
 

@@ -25,7 +25,7 @@ pub struct Message {
     pub to: Option<u8>,
     pub sent: Tick,
     pub ended: Option<Tick>,
-    pub fate: DeliveryStatus,
+    pub status: DeliveryStatus,
     pub label: String,
 }
 
@@ -67,20 +67,20 @@ impl RawRun {
 
     pub fn new(trace: &dyn Recording) -> RawRun {
         let mut raw = RawRun::default();
-        for (id, record) in (0..).zip(trace.journeys()) {
+        for (id, record) in (0..).zip(trace.messages()) {
             raw.messages.push(Message {
                 from: record.from.replica(),
                 to: record.to.replica(),
                 sent: record.sent,
                 ended: record.ended,
-                fate: record.fate,
+                status: record.status,
                 label: trace.label(MessageId(id)),
             });
         }
         for event in trace.events() {
             raw.events.push((*event, trace.sentence(event)));
-            if let EventKind::Step(step) = event.what {
-                raw.apply(event.at, &trace.steps()[usize::from(step)].deed);
+            if let EventKind::Step(step) = event.kind {
+                raw.apply(event.at, &trace.steps()[usize::from(step)].action);
             }
         }
         raw
@@ -109,8 +109,8 @@ impl RawRun {
     }
 
     fn message_of(&self, run: &StoreRun, hop: &Hop) -> Message {
-        let fate = if hop.is_cut {
-            DeliveryStatus::Cut
+        let status = if hop.is_cut {
+            DeliveryStatus::Partitioned
         } else if !hop.is_reply && self.was_down(hop.node, &(hop.due..=hop.due)) {
             DeliveryStatus::Down
         } else {
@@ -123,7 +123,7 @@ impl RawRun {
             to: (!hop.is_reply).then_some(hop.node),
             sent: hop.sent,
             ended: Some(hop.due),
-            fate,
+            status,
             label: value.map(|value| format!("Store {key}={value}")).unwrap_or_default(),
         }
     }

@@ -31,7 +31,7 @@ fn main() {
     let question = SearchSpec::new(Replication, Setup::default(), 3, Property::NoAckedWriteLost);
     // Use only the deep search, and disable symmetry reduction, which the stateright model does not have.
     let scope = Scope { n_steps: 0, n_long: N_STEPS, special: 0b111, ..question.scope };
-    let question = SearchSpec { scope, long: Some(DeepSearch::new(Tick::MILLISECOND)), ..question };
+    let question = SearchSpec { scope, deep_search: Some(DeepSearch::new(Tick::MILLISECOND)), ..question };
     let depth = usize::from(N_STEPS) + 1;
 
     let mut ours_ms = f64::MAX;

@@ -22,8 +22,7 @@ pub struct Counts {
 pub struct AlertOutcome {
     pub counts: Counts,
     /// Firing intervals of each of the [`RULES`].
-    #[doc(alias = "firing")]
-    pub rings: [Vec<[Tick; 2]>; 3],
+    pub firing: [Vec<[Tick; 2]>; 3],
 }
 
 impl Counts {
@@ -68,7 +67,7 @@ impl Counts {
 impl AlertOutcome {
     /// Returns the intervals during which a paging rule fired. Overlapping intervals are merged into one page.
     pub fn pages(&self) -> Vec<[Tick; 2]> {
-        let pages = RULES.iter().zip(&self.rings).filter(|(rule, _)| rule.is_page);
+        let pages = RULES.iter().zip(&self.firing).filter(|(rule, _)| rule.is_page);
         let mut intervals: Vec<[Tick; 2]> = pages.flat_map(|(_, intervals)| intervals.iter().copied()).collect();
         intervals.sort_unstable();
         let mut merged: Vec<[Tick; 2]> = Vec::new();
@@ -85,7 +84,7 @@ impl AlertOutcome {
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         self.counts.failed.iter().for_each(|failed| hash.word(*failed));
-        for [from, until] in self.rings.iter().flatten() {
+        for [from, until] in self.firing.iter().flatten() {
             hash.word(from.0);
             hash.word(until.0);
         }
@@ -126,7 +125,7 @@ impl AlertJob {
             windows: RULES.map(|rule| [rule.long, rule.short].map(|window| (window.0 / slot.0) as usize)),
             outcome: AlertOutcome {
                 counts: Counts { per_hour: settings.per_hour, slot, failed },
-                rings: Default::default(),
+                firing: Default::default(),
             },
             binomials: [None, None],
             settings: settings.clone(),
@@ -156,9 +155,9 @@ impl AlertJob {
             }
             // The alert fires at least until the next evaluation, which may be after the end of the run.
             let until = now + slot;
-            match self.outcome.rings[rule].last_mut() {
+            match self.outcome.firing[rule].last_mut() {
                 Some(last) if last[1] == now => last[1] = until,
-                _ => self.outcome.rings[rule].push([now, until]),
+                _ => self.outcome.firing[rule].push([now, until]),
             }
         }
     }
@@ -190,9 +189,9 @@ impl Job for AlertJob {
             let slot = self.outcome.counts.slot;
             let now = Tick(n_done as u64 * slot.0);
             if n_done == self.n_slots {
-                let AlertOutcome { counts, rings } = &mut self.outcome;
+                let AlertOutcome { counts, firing } = &mut self.outcome;
                 let counts = Counts { failed: std::mem::take(&mut counts.failed), ..*counts };
-                return Some(AlertOutcome { counts, rings: std::mem::take(rings) });
+                return Some(AlertOutcome { counts, firing: std::mem::take(firing) });
             }
             let failed = self.outcome.counts.failed[n_done] + u64::from(self.sample_failures(now));
             self.outcome.counts.failed.push(failed);

@@ -41,7 +41,7 @@ fn detection_time_matches_the_closed_form() {
         let formula = Tick(after_ms * 1_000);
         assert_eq!(settings.closed_form(&RULES[rule]), Some(ClosedForm::After(formula)), "{failing_ppm} ppm");
         let outcome = job::run(AlertJob::new(&settings));
-        let first = RULES.iter().zip(&outcome.rings).enumerate();
+        let first = RULES.iter().zip(&outcome.firing).enumerate();
         let first =
             first.filter_map(|(at, (_, intervals))| Some((first_after(intervals, Tick(10 * MINUTE))?, at))).min();
         let (after, by) = first.expect("a rule fires");
@@ -74,8 +74,8 @@ fn false_positive_rates_match_an_independent_simulation() {
         let settings = Settings { per_hour, has_rule: [true, false, false], ..shop(0, Tick::HOUR) };
         let months = job::run(FalsePositiveJob::new(&settings));
         let mean = Mean::from_samples(months.iter().map(|n| (*n).into())).expect("a hundred months");
-        assert!((mean.value - pages).abs() <= half + mean.half, "{per_hour} an hour: {mean:?}");
-        assert!(mean.half <= 0.45, "{mean:?}");
+        assert!((mean.value - pages).abs() <= half + mean.half_width, "{per_hour} an hour: {mean:?}");
+        assert!(mean.half_width <= 0.45, "{mean:?}");
     }
 }
 

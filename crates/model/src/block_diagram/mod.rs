@@ -41,8 +41,7 @@ pub use structure::{Instance, Structure};
 /// Maximum number of component instances, counting every replica.
 pub const COMPONENTS_MAX: u64 = 64;
 /// Maximum number of component occurrences in the tree, counting every replica.
-#[doc(alias = "occurrences_max")]
-pub const MENTIONS_MAX: u64 = 256;
+pub const OCCURRENCES_MAX: u64 = 256;
 /// Maximum nesting depth of groups.
 pub const DEPTH_MAX: usize = 16;
 /// Maximum number of replicas in one group.
@@ -117,8 +116,8 @@ pub struct Diagram {
 pub enum DiagramError {
     /// More than [`COMPONENTS_MAX`] instances; contains the count.
     TooManyComponents(u64),
-    /// More than [`MENTIONS_MAX`] occurrences; contains the count.
-    TooManyMentions(u64),
+    /// More than [`OCCURRENCES_MAX`] occurrences; contains the count.
+    TooManyOccurrences(u64),
     /// Groups deeper than [`DEPTH_MAX`].
     TooDeep,
     /// A text of more than [`TEXT_CHARS_MAX`] characters; contains the length.
@@ -337,8 +336,11 @@ impl fmt::Display for DiagramError {
                     "expected at most {COMPONENTS_MAX} components, counting each replica, not {n}: use fewer replicas"
                 )
             }
-            DiagramError::TooManyMentions(n) => {
-                write!(f, "expected components at no more than {MENTIONS_MAX} places, counting each replica, not {n}")
+            DiagramError::TooManyOccurrences(n) => {
+                write!(
+                    f,
+                    "expected components at no more than {OCCURRENCES_MAX} places, counting each replica, not {n}"
+                )
             }
             DiagramError::TooDeep => write!(f, "expected at most {DEPTH_MAX} groups inside each other: join some"),
             DiagramError::TooLong(n) => {

@@ -3,7 +3,7 @@
 //! Replicas are numbered from 1, outermost first: `app#2`, or `app#2.1` for nested replicas. An instance keeps its id
 //! when the diagram changes elsewhere, and so keeps its RNG stream in a simulation.
 
-use super::{Block, COMPONENTS_MAX, DEPTH_MAX, Diagram, DiagramError, MENTIONS_MAX, Name};
+use super::{Block, COMPONENTS_MAX, DEPTH_MAX, Diagram, DiagramError, Name, OCCURRENCES_MAX};
 
 /// A component instance: a plain component or one of its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -138,8 +138,8 @@ pub(super) fn check(root: &Block) -> Result<(), DiagramError> {
     if n_components > COMPONENTS_MAX {
         return Err(DiagramError::TooManyComponents(n_components));
     }
-    if n_mentions > MENTIONS_MAX {
-        return Err(DiagramError::TooManyMentions(n_mentions));
+    if n_mentions > OCCURRENCES_MAX {
+        return Err(DiagramError::TooManyOccurrences(n_mentions));
     }
     check_depth(root, DEPTH_MAX)
 }

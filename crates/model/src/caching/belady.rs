@@ -47,7 +47,7 @@ impl Belady {
 }
 
 impl Cache for Belady {
-    fn ask(&mut self, key: u32) -> bool {
+    fn get(&mut self, key: u32) -> bool {
         let next = self.next.get(self.now as usize).copied().unwrap_or(u32::MAX);
         self.now += 1;
         // Ties between keys that are never used again are broken by key, so eviction is deterministic.
@@ -71,7 +71,7 @@ impl Cache for Belady {
         self.heap.push((self.next_use[key as usize], key));
     }
 
-    fn has(&self, key: u32) -> bool {
+    fn contains(&self, key: u32) -> bool {
         self.is_cached[key as usize]
     }
 
@@ -86,7 +86,7 @@ impl ManagedCache for Belady {
     }
 
     fn keys(&self) -> Vec<u32> {
-        let cached = (0..self.is_cached.len() as u32).filter(|key| self.has(*key));
+        let cached = (0..self.is_cached.len() as u32).filter(|key| self.contains(*key));
         sorted_keys(cached.map(|key| (self.next_use[key as usize], key)).collect())
     }
 }

@@ -140,7 +140,7 @@ impl System {
         if read.is_none() {
             self.write(key);
         }
-        let removed = before.into_iter().find(|entry| !self.cache.has(entry.key));
+        let removed = before.into_iter().find(|entry| !self.cache.contains(entry.key));
         Step { key, read, removed, entries: self.entries(), versions: self.versions.clone() }
     }
 
@@ -158,9 +158,9 @@ impl System {
 
     fn read(&mut self, key: u32, n_users: u32) -> Read {
         // Every user looks before the first reply arrives, so they all hit or all miss.
-        let is_hit = self.cache.has(key);
+        let is_hit = self.cache.contains(key);
         for _ in 0..n_users {
-            self.cache.ask(key);
+            self.cache.get(key);
         }
         if !is_hit {
             return self.fetch(key, n_users);
@@ -235,7 +235,7 @@ mod tests {
                 let steps = run(CacheAsideConfig::new(policy, capacity), N_KEYS, &reads);
                 for (step, expected) in steps.iter().zip(walk(policy, capacity, &keys)) {
                     prop_assert_eq!(step.read.map(|read| read.is_hit), Some(expected.is_hit));
-                    prop_assert_eq!(step.removed.map(|entry| entry.key), expected.thrown_out);
+                    prop_assert_eq!(step.removed.map(|entry| entry.key), expected.evicted);
                 }
             }
         }

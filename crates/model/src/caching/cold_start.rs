@@ -17,8 +17,7 @@ use super::{Cache, EvictionPolicy, cache};
 use crate::job::Job;
 
 /// Time at which the cache is flushed, in seconds.
-#[doc(alias = "flush_time")]
-pub const EMPTIED_S: u32 = 30;
+pub const FLUSH_TIME_S: u32 = 30;
 /// End of the run in seconds: four minutes after the flush.
 pub const END_S: u32 = 270;
 /// Client timeout, in microseconds.
@@ -35,30 +34,24 @@ const N_WARM_UP: u32 = 400_000;
 pub struct ColdStartConfig {
     pub workload: Workload,
     /// Eviction policy. Must not be Bélády's, which would need to know when responses arrive.
-    #[doc(alias = "policy")]
-    pub rule: EvictionPolicy,
+    pub policy: EvictionPolicy,
     /// Cache capacity, in keys.
-    #[doc(alias = "cache_capacity")]
-    pub room: u32,
+    pub cache_capacity: u32,
     /// Database throughput in queries per second, at least 1.
     pub capacity: u32,
     /// Database utilisation while the cache is warm, in percent.
-    pub busy_percent: u8,
+    pub utilisation_percent: u8,
     /// Mitigations that are enabled.
-    #[doc(alias = "mitigations")]
-    pub cures: Mitigations,
+    pub mitigations: Mitigations,
 }
 
 /// Mitigations for a cold start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mitigations {
     /// Load shedding: the database immediately rejects a query that would wait more than half a second.
-    #[doc(alias = "load_shedding")]
-    pub has_short_queue: bool,
+    pub has_load_shedding: bool,
     /// Request coalescing: while the first client waits for a key, later ones share its query.
-    #[doc(alias = "request_coalescing")]
-    #[doc(alias = "single_flight")]
-    pub asks_once: bool,
+    pub has_request_coalescing: bool,
     /// Whether responses are cached even after their client has timed out.
     pub keeps_late: bool,
 }
@@ -67,8 +60,7 @@ pub struct Mitigations {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SecondStats {
     /// Number of requests.
-    #[doc(alias = "requests")]
-    pub asked: u32,
+    pub requests: u32,
     /// Cache hits.
     pub hits: u32,
     /// Requests answered before the timeout, by the cache or the database.
@@ -101,7 +93,7 @@ pub fn run(config: ColdStartConfig) -> ColdStartJob {
 /// Starts a run at `rate` requests per second, capped at [`RATE_MAX`]. With `None`, behaves like [`run`].
 pub fn run_at(config: ColdStartConfig, rate: Option<u32>) -> ColdStartJob {
     let n_keys = config.workload.n_keys.max(1);
-    let mut cache = cache(config.rule, config.room, n_keys, &[]);
+    let mut cache = cache(config.policy, config.cache_capacity, n_keys, &[]);
     // Insert the most popular keys last, so that the cache starts nearly warm.
     (0..n_keys).rev().for_each(|key| cache.put(key));
     ColdStartJob {
@@ -112,7 +104,7 @@ pub fn run_at(config: ColdStartConfig, rate: Option<u32>) -> ColdStartJob {
         n_warmed: 0,
         n_missed: 0,
         n_requests: 0,
-        database: Database::new(config.capacity, if config.cures.asks_once { n_keys } else { 0 }),
+        database: Database::new(config.capacity, if config.mitigations.has_request_coalescing { n_keys } else { 0 }),
         outcome: ColdStartOutcome { rate: 0, warm_ppm: 0, seconds: Vec::new() },
     }
 }
@@ -136,7 +128,7 @@ impl ColdStartJob {
     /// Issues one warm-up request, and sets the request rate after the last.
     fn warm_up(&mut self) {
         let key = self.requests.draw();
-        if !self.cache.ask(key) {
+        if !self.cache.get(key) {
             self.cache.put(key);
             self.n_missed += u32::from(self.n_warmed >= N_WARM_UP / 2);
         }
@@ -144,7 +136,8 @@ impl ColdStartJob {
         if self.n_warmed == N_WARM_UP {
             let counted = u64::from(N_WARM_UP / 2);
             let missed = u64::from(self.n_missed.max(1));
-            let rate = u64::from(self.config.capacity) * u64::from(self.config.busy_percent) * counted / (100 * missed);
+            let rate =
+                u64::from(self.config.capacity) * u64::from(self.config.utilisation_percent) * counted / (100 * missed);
             let rate = self.rate.map_or(rate, u64::from);
             self.outcome.rate = rate.clamp(1, RATE_MAX.into()) as u32;
             self.outcome.warm_ppm = 1_000_000 - (u64::from(self.n_missed) * 1_000_000 / counted) as u32;
@@ -162,10 +155,10 @@ impl ColdStartJob {
         }
         self.n_requests += 1;
         let key = self.requests.draw();
-        let is_hit = self.cache.ask(key);
-        let answer = if is_hit { Some(now_us) } else { self.database.submit(key, now_us, self.config.cures) };
+        let is_hit = self.cache.get(key);
+        let answer = if is_hit { Some(now_us) } else { self.database.submit(key, now_us, self.config.mitigations) };
         if let Some(stats) = self.outcome.seconds.last_mut() {
-            stats.asked += 1;
+            stats.requests += 1;
             stats.hits += u32::from(is_hit);
             stats.refused += u32::from(answer.is_none());
             stats.in_time += u32::from(answer.is_some_and(|at_us| at_us <= now_us + CLIENT_TIMEOUT_US));
@@ -176,15 +169,15 @@ impl ColdStartJob {
     /// Caches the responses that the database has completed by `now_us`.
     fn fill(&mut self, now_us: u64) {
         while let Some(query) = self.database.pop_completed(now_us) {
-            if self.config.cures.keeps_late || query.done_us <= query.arrived_us + CLIENT_TIMEOUT_US {
+            if self.config.mitigations.keeps_late || query.done_us <= query.arrived_us + CLIENT_TIMEOUT_US {
                 self.cache.put(query.key);
             }
         }
     }
 
     fn begin_second(&mut self, now_us: u64, second: u32) {
-        if second == EMPTIED_S {
-            self.cache = cache(self.config.rule, self.config.room, self.config.workload.n_keys.max(1), &[]);
+        if second == FLUSH_TIME_S {
+            self.cache = cache(self.config.policy, self.config.cache_capacity, self.config.workload.n_keys.max(1), &[]);
         }
         let [waiting, stale] = self.database.backlog(now_us);
         self.outcome.seconds.push(SecondStats { waiting, stale, cached: self.cache.len(), ..SecondStats::default() });
@@ -251,7 +244,7 @@ impl Database {
             }
         }
         let begun_us = self.free_us.max(now_us);
-        if mitigations.has_short_queue && begun_us > now_us + SHORT_QUEUE_US {
+        if mitigations.has_load_shedding && begun_us > now_us + SHORT_QUEUE_US {
             return None;
         }
         self.free_us = begun_us + self.service_us;

@@ -17,11 +17,9 @@ const WARM_UP: usize = 2;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HitCounts {
     /// Eviction policy.
-    #[doc(alias = "policy")]
-    pub rule: EvictionPolicy,
+    pub policy: EvictionPolicy,
     /// Cache capacity, in keys.
-    #[doc(alias = "capacity")]
-    pub room: u32,
+    pub capacity: u32,
     /// Hits in each batch.
     pub hits: [u32; N_BATCHES],
     /// Requests per batch.
@@ -71,14 +69,14 @@ impl HitCountJob {
         let warm = self.n_requests / WARM_UP;
         let batch = (self.n_requests - warm) / N_BATCHES;
         let current = self.current.get_or_insert_with(|| {
-            self.results.push(HitCounts { rule: policy, room: capacity, hits: [0; N_BATCHES], batch: batch as u32 });
+            self.results.push(HitCounts { policy, capacity, hits: [0; N_BATCHES], batch: batch as u32 });
             cache(policy, capacity, self.n_keys, &self.requests)
         });
         let Some(counts) = self.results.last_mut() else { return true };
         let end = (warm + N_BATCHES * batch).min(self.at.saturating_add(units));
         for at in self.at..end {
             let key = self.requests[at];
-            if !current.ask(key) {
+            if !current.get(key) {
                 current.put(key);
             } else if let Some(at) = at.checked_sub(warm) {
                 counts.hits[at / batch] += 1;

@@ -43,7 +43,7 @@ impl Lfu {
 }
 
 impl Cache for Lfu {
-    fn ask(&mut self, key: u32) -> bool {
+    fn get(&mut self, key: u32) -> bool {
         self.now += 1;
         let uses = &mut self.uses[key as usize];
         *uses = (*uses / USE + 1) * USE + self.now;
@@ -62,7 +62,7 @@ impl Cache for Lfu {
         self.heap.push((!self.uses[key as usize], key));
     }
 
-    fn has(&self, key: u32) -> bool {
+    fn contains(&self, key: u32) -> bool {
         self.is_cached[key as usize]
     }
 

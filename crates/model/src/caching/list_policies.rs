@@ -44,7 +44,7 @@ impl ListCache {
 }
 
 impl Cache for ListCache {
-    fn ask(&mut self, key: u32) -> bool {
+    fn get(&mut self, key: u32) -> bool {
         let is_hit = self.list.contains(key);
         if is_hit {
             match self.policy {
@@ -66,7 +66,7 @@ impl Cache for ListCache {
         self.list.push(key);
     }
 
-    fn has(&self, key: u32) -> bool {
+    fn contains(&self, key: u32) -> bool {
         self.list.contains(key)
     }
 

@@ -65,15 +65,13 @@ impl EvictionPolicy {
 /// A fixed-capacity cache of keys with an eviction policy.
 pub trait Cache {
     /// Looks up a key and records the access. Returns whether it was a hit.
-    #[doc(alias = "get")]
-    fn ask(&mut self, key: u32) -> bool;
+    fn get(&mut self, key: u32) -> bool;
 
     /// Inserts a key, evicting another if the cache is full. Does nothing if the key is cached.
     fn put(&mut self, key: u32);
 
     /// Returns whether a key is cached, without recording an access.
-    #[doc(alias = "contains")]
-    fn has(&self, key: u32) -> bool;
+    fn contains(&self, key: u32) -> bool;
 
     /// Returns the number of cached keys.
     fn len(&self) -> u32;

@@ -75,8 +75,8 @@ impl S3Fifo {
 }
 
 impl Cache for S3Fifo {
-    fn ask(&mut self, key: u32) -> bool {
-        let is_hit = self.has(key);
+    fn get(&mut self, key: u32) -> bool {
+        let is_hit = self.contains(key);
         if is_hit {
             let uses = &mut self.uses[key as usize];
             *uses = (*uses + 1).min(USES_MAX);
@@ -85,7 +85,7 @@ impl Cache for S3Fifo {
     }
 
     fn put(&mut self, key: u32) {
-        if self.has(key) {
+        if self.contains(key) {
             return;
         }
         let is_ghost = self.ghosts.contains(key);
@@ -96,7 +96,7 @@ impl Cache for S3Fifo {
         if is_ghost { &mut self.main } else { &mut self.small }.push(key);
     }
 
-    fn has(&self, key: u32) -> bool {
+    fn contains(&self, key: u32) -> bool {
         self.small.contains(key) || self.main.contains(key)
     }
 

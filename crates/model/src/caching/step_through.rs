@@ -8,11 +8,9 @@ pub struct CacheStep {
     pub key: u32,
     pub is_hit: bool,
     /// The evicted key, if any.
-    #[doc(alias = "evicted")]
-    pub thrown_out: Option<u32>,
+    pub evicted: Option<u32>,
     /// Contents of each cache slot after the request.
-    #[doc(alias = "slots")]
-    pub places: Vec<Option<u32>>,
+    pub slots: Vec<Option<u32>>,
 }
 
 /// Sends the requests to an empty cache. Keys should be small, since memory grows with the largest.
@@ -21,16 +19,16 @@ pub fn walk(policy: EvictionPolicy, capacity: u32, requests: &[u32]) -> Vec<Cach
     let mut cache = cache(policy, capacity, n_keys, requests);
     let mut slots: Vec<Option<u32>> = vec![None; capacity.max(1) as usize];
     let step = |key: &u32| {
-        let is_hit = cache.ask(*key);
+        let is_hit = cache.get(*key);
         let mut evicted = None;
         if !is_hit {
             cache.put(*key);
-            let is_free = |slot: &Option<u32>| slot.is_none_or(|key| !cache.has(key));
+            let is_free = |slot: &Option<u32>| slot.is_none_or(|key| !cache.contains(key));
             if let Some(slot) = slots.iter_mut().find(|slot| is_free(slot)) {
                 evicted = slot.replace(*key);
             }
         }
-        CacheStep { key: *key, is_hit, thrown_out: evicted, places: slots.clone() }
+        CacheStep { key: *key, is_hit, evicted, slots: slots.clone() }
     };
     requests.iter().map(step).collect()
 }

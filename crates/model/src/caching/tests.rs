@@ -121,7 +121,7 @@ proptest! {
             let hits: Vec<bool> = steps.iter().map(|step| step.is_hit).collect();
             prop_assert_eq!(hits, reference_hits(policy, capacity as usize, &requests), "{:?}", policy);
             for step in &steps {
-                prop_assert!(step.places.contains(&Some(step.key)), "{:?} admits every key", policy);
+                prop_assert!(step.slots.contains(&Some(step.key)), "{:?} admits every key", policy);
             }
         }
     }
@@ -149,7 +149,7 @@ fn lru_never_hits_on_a_loop_one_longer_than_its_capacity() {
 }
 
 fn workload(pattern: AccessPattern, seed: u64) -> Workload {
-    Workload { n_keys: 10_000, zipf: 100, habit: pattern, seed }
+    Workload { n_keys: 10_000, zipf: 100, access_pattern: pattern, seed }
 }
 
 /// Returns each policy's hit ratio in percent, averaged over a few seeds.
@@ -175,7 +175,7 @@ fn hit_ratios_match_an_independent_simulation() {
     let cases = cases.chain(hit_ratios(AccessPattern::Change).into_iter().filter(has_shifting_figure).zip(shifting));
     for ((policy, ratio), (expect, half)) in cases {
         // Both are rounded to a tenth.
-        let tolerance = half + ratio.half + 0.05;
+        let tolerance = half + ratio.half_width + 0.05;
         assert!((ratio.value - expect).abs() <= tolerance, "{policy:?}: {ratio:?} against {expect} ± {half}");
     }
 }
@@ -187,9 +187,12 @@ fn hit_ratios_match_the_closed_forms() {
         let counted =
             job::run(count(workload, 400_000, vec![(EvictionPolicy::Fifo, capacity), (EvictionPolicy::Lru, capacity)]));
         for counted in counted {
-            let predicted = hit_ratio(counted.rule, capacity, 10_000, zipf).expect("the policy has a closed form");
+            let predicted = hit_ratio(counted.policy, capacity, 10_000, zipf).expect("the policy has a closed form");
             let ratio = measured_hit_ratio(&counted);
-            assert!((ratio.value - predicted).abs() < 2.0 * ratio.half + 0.001, "{zipf} {counted:?}: {predicted}");
+            assert!(
+                (ratio.value - predicted).abs() < 2.0 * ratio.half_width + 0.001,
+                "{zipf} {counted:?}: {predicted}"
+            );
         }
     }
 }
@@ -198,19 +201,19 @@ fn run_cold_start(capacity: u32, mitigations: Mitigations, seed: u64) -> ColdSta
     let workload = workload(AccessPattern::Stay, seed);
     job::run(run(ColdStartConfig {
         workload,
-        rule: EvictionPolicy::Lru,
-        room: capacity,
+        policy: EvictionPolicy::Lru,
+        cache_capacity: capacity,
         capacity: 300,
-        busy_percent: 80,
-        cures: mitigations,
+        utilisation_percent: 80,
+        mitigations,
     }))
 }
 
 #[test]
 fn cold_start_recovery_matches_an_independent_simulation() {
     let late = Mitigations { keeps_late: true, ..Mitigations::default() };
-    let short = Mitigations { has_short_queue: true, ..Mitigations::default() };
-    let once = Mitigations { asks_once: true, ..Mitigations::default() };
+    let short = Mitigations { has_load_shedding: true, ..Mitigations::default() };
+    let once = Mitigations { has_request_coalescing: true, ..Mitigations::default() };
     // Warm hit ratio and final success ratio in percent, then the latter's confidence half-width in thousandths.
     let table = [
         (300, Mitigations::default(), 52, 100, 0),
@@ -227,7 +230,7 @@ fn cold_start_recovery_matches_an_independent_simulation() {
         let runs: Vec<ColdStartOutcome> = (0..6).map(|seed| run_cold_start(capacity, mitigations, seed)).collect();
         let in_time = |run: &ColdStartOutcome| {
             let last = run.seconds.last().expect("the run is not empty");
-            last.in_time * 1_000 / last.asked
+            last.in_time * 1_000 / last.requests
         };
         let permille = runs.iter().map(in_time).sum::<u32>() / 6;
         let case = format!("{capacity}, {mitigations:?}: {permille} against {expect} % ± {half}");
@@ -239,13 +242,14 @@ fn cold_start_recovery_matches_an_independent_simulation() {
 
 #[test]
 fn per_second_stats_are_consistent() {
-    for mitigations in
-        [Mitigations::default(), Mitigations { has_short_queue: true, asks_once: true, keeps_late: true }]
-    {
+    for mitigations in [
+        Mitigations::default(),
+        Mitigations { has_load_shedding: true, has_request_coalescing: true, keeps_late: true },
+    ] {
         let run = run_cold_start(2_000, mitigations, 5);
         for (at, second) in run.seconds.iter().enumerate() {
-            assert_eq!(second.asked, run.rate, "second {at}");
-            assert!(second.hits <= second.in_time && second.in_time + second.refused <= second.asked, "{second:?}");
+            assert_eq!(second.requests, run.rate, "second {at}");
+            assert!(second.hits <= second.in_time && second.in_time + second.refused <= second.requests, "{second:?}");
             assert!(second.stale <= second.waiting && second.cached <= 2_000, "{second:?}");
         }
     }
@@ -269,11 +273,11 @@ fn job_results_are_independent_of_slicing() {
     assert_eq!(run_sliced(counting(), 7), job::run(counting()));
     let config = ColdStartConfig {
         workload: workload(AccessPattern::Stay, 1),
-        rule: EvictionPolicy::Sieve,
-        room: 100,
+        policy: EvictionPolicy::Sieve,
+        cache_capacity: 100,
         capacity: 10,
-        busy_percent: 80,
-        cures: Mitigations::default(),
+        utilisation_percent: 80,
+        mitigations: Mitigations::default(),
     };
     assert_eq!(run_sliced(run(config), 11), job::run(run(config)));
 }
@@ -286,10 +290,10 @@ fn caches_handle_extreme_capacities_and_key_counts() {
             let mut cache = cache(policy, capacity, n_keys, &requests);
             assert!(cache.is_empty());
             for key in &requests {
-                if !cache.ask(*key) {
+                if !cache.get(*key) {
                     cache.put(*key);
                 }
-                assert!(cache.has(*key) && cache.len() <= capacity.max(1));
+                assert!(cache.contains(*key) && cache.len() <= capacity.max(1));
             }
         }
     }

@@ -8,8 +8,7 @@ use crate::prng::{self, SimRng};
 /// Number of requests between popularity shifts or scans.
 pub const PERIOD: u32 = 20_000;
 /// Number of most popular keys that a shift replaces.
-#[doc(alias = "hot_keys")]
-pub const FAVOURITES: u32 = 100;
+pub const N_HOT_KEYS: u32 = 100;
 /// Requests per period that belong to a sequential scan. Each scan continues where the last one ended.
 pub const SCAN: u32 = 4_000;
 
@@ -31,9 +30,7 @@ pub struct Workload {
     pub n_keys: u32,
     /// The exponent of Zipf's law in hundredths.
     pub zipf: u16,
-    /// Access pattern.
-    #[doc(alias = "access_pattern")]
-    pub habit: AccessPattern,
+    pub access_pattern: AccessPattern,
     pub seed: u64,
 }
 
@@ -68,11 +65,11 @@ impl Requests {
         self.at += 1;
         if self.at > PERIOD {
             self.at = 1;
-            if self.workload.habit == AccessPattern::Change {
+            if self.workload.access_pattern == AccessPattern::Change {
                 self.shift_popularity();
             }
         }
-        if self.workload.habit == AccessPattern::Scan && self.at > PERIOD - SCAN {
+        if self.workload.access_pattern == AccessPattern::Scan && self.at > PERIOD - SCAN {
             self.scanned = (self.scanned + 1) % self.keys.len() as u32;
             return self.keys[self.scanned as usize];
         }
@@ -84,7 +81,7 @@ impl Requests {
     /// Swaps each of the most popular keys with a random key.
     fn shift_popularity(&mut self) {
         let n = self.keys.len() as u64;
-        for rank in 0..FAVOURITES.min(n as u32) {
+        for rank in 0..N_HOT_KEYS.min(n as u32) {
             let other = random_below(n, &mut self.rng);
             self.keys.swap(rank as usize, other as usize);
         }

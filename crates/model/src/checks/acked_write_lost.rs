@@ -66,7 +66,7 @@ pub fn check_with_awaited(
     let all = || stored.iter().copied().chain(awaited);
     let survives = CausalPast::new(write_order, origins).reachable(all().map(|value| value.write));
     let acked =
-        write_order.operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_done());
+        write_order.operations.iter().filter(|operation| operation.command.is_write() && operation.outcome.is_done());
     let found = acked.clone().filter_map(|write| {
         let has_effect = |value: &StoredValue| value.key == write.key && has_effect_of(&value.value, write);
         if survives[write.id.0 as usize] || all().any(has_effect) {

@@ -65,8 +65,8 @@ fn received(recording: &dyn Recording) -> Vec<&Operation> {
 
 /// Returns the replica and time if the event is a crash.
 fn as_crash(recording: &dyn Recording, event: &Event) -> Option<(u8, Tick)> {
-    let EventKind::Step(step) = event.what else { return None };
-    match recording.steps()[usize::from(step)].deed {
+    let EventKind::Step(step) = event.kind else { return None };
+    match recording.steps()[usize::from(step)].action {
         Action::Crash(replica) => Some((replica, event.at)),
         _ => None,
     }
@@ -92,7 +92,7 @@ mod tests {
         fn events(&self) -> &[Event] {
             &self.events
         }
-        fn journeys(&self) -> &[MessageRecord] {
+        fn messages(&self) -> &[MessageRecord] {
             &[]
         }
         fn operations(&self) -> &[Operation] {
@@ -132,7 +132,7 @@ mod tests {
             request.received = Some(request.invoked + Tick(500)).filter(|_| !lost.contains(&index));
         }
         let steps = parse_steps(steps).0;
-        let events = steps.iter().zip(0..).map(|(step, index)| Event { at: step.at, what: EventKind::Step(index) });
+        let events = steps.iter().zip(0..).map(|(step, index)| Event { at: step.at, kind: EventKind::Step(index) });
         let recording = FakeRecording { operations, events: events.collect(), steps };
         let RequestCounts { n_asked, n_answered, n_received, n_received_answered } = request_counts(&recording);
         let counts = format!("{n_answered} of {n_asked} asked, {n_received_answered} of {n_received} received");

@@ -37,7 +37,7 @@ impl<'a> CausalPast<'a> {
 
     /// Returns the writes that `write` had seen directly.
     pub fn seen(&self, write: &Operation) -> Vec<OpId> {
-        let replaces = matches!(write.action, Command::Write(_));
+        let replaces = matches!(write.command, Command::Write(_));
         let same_key = self.write_order.writes_to(write).map(|old| old.id);
         let origins = &self.origins[write.id.0 as usize];
         if origins.is_empty() {

@@ -64,7 +64,7 @@ pub fn check(write_order: &WriteOrder<'_>) -> Verdict {
 impl Session {
     fn observe(&mut self, write_order: &WriteOrder<'_>, done: &Operation, causes: &[OpSet]) {
         self.known.add_seen(done, causes);
-        if done.action.is_write() && done.outcome.is_done() {
+        if done.command.is_write() && done.outcome.is_done() {
             self.known.insert(done.id);
             self.known.join(&causes[done.id.0 as usize]);
         }
@@ -84,7 +84,7 @@ impl Session {
 
     /// Returns the causes of the session's next operation, which has none unless it is a write.
     fn causes_of_write(&self, operation: &Operation, causes: &[OpSet]) -> OpSet {
-        if !operation.action.is_write() {
+        if !operation.command.is_write() {
             return OpSet::default();
         }
         let mut own_causes = self.known.clone();

@@ -152,8 +152,8 @@ impl<'a> RegisterSearch<'a> {
         let indeterminate = || all().filter(|operation| is_indeterminate(operation));
 
         // A write without a response matters only if an operation saw its value, or may have seen it.
-        let has_indeterminate_update = indeterminate().any(|operation| !matches!(operation.action, Command::Write(_)));
-        let mattering = indeterminate().filter(|operation| match &operation.action {
+        let has_indeterminate_update = indeterminate().any(|operation| !matches!(operation.command, Command::Write(_)));
+        let mattering = indeterminate().filter(|operation| match &operation.command {
             Command::Write(value) => has_indeterminate_update || all().any(|other| has_seen(other, value)),
             _ => true,
         });
@@ -262,7 +262,7 @@ impl<'a> RegisterSearch<'a> {
             let open = self.completed_candidates(config);
             let is_read_only = |at: &usize| {
                 let operation = self.completed[config.base + at];
-                let changes = operation.action.is_write() && operation.outcome.is_done();
+                let changes = operation.command.is_write() && operation.outcome.is_done();
                 !changes && fits(operation, &self.states[config.state])
             };
             let Some(at) = open.into_iter().find(is_read_only) else { return config };
@@ -282,7 +282,7 @@ impl<'a> RegisterSearch<'a> {
         }
         let after = match operation.outcome {
             Outcome::Declined(_) => None,
-            _ => operation.action.apply(state.as_ref()),
+            _ => operation.command.apply(state.as_ref()),
         };
         let state = match after {
             None => config.state,
@@ -324,7 +324,7 @@ impl<'a> RegisterSearch<'a> {
             open.into_iter().map(|at| self.completed[config.base + at]).min_by_key(|open| (open.returned, open.id))?;
         let mut could_hold = vec![self.states[config.state].clone()];
         for at in self.indeterminate_candidates(config) {
-            let result = self.indeterminate[at].action.apply(could_hold[0].as_ref());
+            let result = self.indeterminate[at].command.apply(could_hold[0].as_ref());
             if result.is_some() && !could_hold.contains(&result) {
                 could_hold.push(result);
             }
@@ -370,12 +370,12 @@ impl<'a> RegisterSearch<'a> {
         }
         let earlier_reads = others().take_while(|other| other.id < read.id);
         let other = earlier_reads.filter(|other| other.outcome.seen() == read.outcome.seen()).find(replaces_value)?;
-        Some((Reason::SameBefore, vec![read.id, other.id]))
+        Some((Reason::LostUpdate, vec![read.id, other.id]))
     }
 
     /// Returns whether no other write stores the value read, so that the value identifies its write.
     fn is_unambiguous(&self, read: &Operation) -> bool {
-        let is_other_source = |operation: &Operation, seen: &ReadValue| match &operation.action {
+        let is_other_source = |operation: &Operation, seen: &ReadValue| match &operation.command {
             Command::Write(value) => operation.id != seen.write && *value == seen.value,
             _ => false,
         };
@@ -401,8 +401,8 @@ fn fits(operation: &Operation, state: &Option<Value>) -> bool {
         [seen] => state.as_ref() == Some(&seen.value),
         _ => false,
     };
-    let is_declined = operation.action.is_write() && operation.action.apply(state.as_ref()).is_none();
-    is_seen && is_declined == (operation.action.is_write() && !operation.outcome.is_done())
+    let is_declined = operation.command.is_write() && operation.command.apply(state.as_ref()).is_none();
+    is_seen && is_declined == (operation.command.is_write() && !operation.outcome.is_done())
 }
 
 /// Returns whether the operation read a single value and replaced it with a different one.
@@ -412,13 +412,13 @@ fn replaces_value(operation: &&Operation) -> bool {
         [seen] => Some(&seen.value),
         _ => return false,
     };
-    let after = operation.action.apply(before);
+    let after = operation.command.apply(before);
     operation.outcome.is_done() && after.is_some() && after.as_ref() != before
 }
 
 /// Returns whether `operation` is a write that may or may not have taken effect.
 fn is_indeterminate(operation: &Operation) -> bool {
-    operation.action.is_write() && operation.outcome.may_have_effect() && !operation.outcome.is_answer()
+    operation.command.is_write() && operation.outcome.may_have_effect() && !operation.outcome.is_answer()
 }
 
 fn has_seen(operation: &Operation, value: &Value) -> bool {

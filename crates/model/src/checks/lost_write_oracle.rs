@@ -119,7 +119,7 @@ fn with_dependencies(history: &[Operation]) -> Vec<Operation> {
         let write = &mut rest[0];
         let own_ops = earlier.iter().filter(|it| it.client == write.client && it.key == write.key);
         let known = own_ops.flat_map(|it| {
-            let made = (it.action.is_write() && it.outcome.is_done()).then_some(it.id);
+            let made = (it.command.is_write() && it.outcome.is_done()).then_some(it.id);
             it.outcome.seen().iter().map(|seen| seen.write).chain(made)
         });
         write.after = known.collect();
@@ -148,7 +148,7 @@ fn lost_writes<P: Protocol>(
             stack.extend(seen(protocol, history, replicas, write));
         }
     }
-    let acked = history.iter().filter(|it| it.action.is_write() && it.outcome.is_done()).map(|it| it.id);
+    let acked = history.iter().filter(|it| it.command.is_write() && it.outcome.is_done()).map(|it| it.id);
     acked.filter(|write| !surviving.contains(write)).collect()
 }
 
@@ -167,8 +167,8 @@ fn explore_and_compare<P>(
 where
     P: Protocol<Replica: Debug, Message: Debug, Timer: Debug + Clone>,
 {
-    let parse_request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.deed) {
-        Ok(Action::Ask(request)) => request,
+    let parse_request = |text: &str| match format!("0 {}", text.trim()).parse::<Step>().map(|step| step.action) {
+        Ok(Action::Request(request)) => request,
         other => panic!("{text}: {other:?}"),
     };
     let scope = Scope {

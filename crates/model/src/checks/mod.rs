@@ -85,8 +85,7 @@ pub struct Verdict {
     pub property: Property,
     pub finding: Finding,
     /// Number of items checked (writes, reads, operations, keys or requests). If it is 0, the property holds vacuously.
-    #[doc(alias = "n_checked")]
-    pub n_judged: usize,
+    pub n_checked: usize,
     /// Violations, ordered by the time they became observable.
     pub violations: Vec<Violation>,
 }
@@ -148,8 +147,7 @@ pub enum Reason {
     /// `[read, earlier read]`: new-old inversion; the earlier read returned the newer value.
     OldAfterNew,
     /// `[operation, other operation]`: lost update; both modified the value of the same write.
-    #[doc(alias = "LostUpdate")]
-    SameBefore,
+    LostUpdate,
     /// `[stuck]`: there is no simpler witness, but the register cannot have had the value that it saw.
     NoPlace,
 }
@@ -163,14 +161,14 @@ pub struct Served {
 
 impl Verdict {
     /// Creates a verdict from violations in any order.
-    pub(crate) fn new(property: Property, n_judged: usize, unsorted: Vec<Violation>) -> Verdict {
+    pub(crate) fn new(property: Property, n_checked: usize, unsorted: Vec<Violation>) -> Verdict {
         let mut violations: Vec<Violation> = Vec::with_capacity(unsorted.len());
         for violation in unsorted {
             let at = violations.partition_point(|earlier| earlier.at <= violation.at);
             violations.insert(at, violation);
         }
         let finding = if violations.is_empty() { Finding::Holds } else { Finding::Violated };
-        Verdict { property, finding, n_judged, violations }
+        Verdict { property, finding, n_checked, violations }
     }
 
     /// Returns whether the property holds.
@@ -187,7 +185,7 @@ impl Verdict {
     /// that property needs a read. `operations` must be the history that was checked.
     pub fn is_tested(&self, operations: &[Operation]) -> bool {
         let needs_read = self.property == Property::Linearizable;
-        self.n_judged > 0 && (!needs_read || operations.iter().any(write_order::has_read))
+        self.n_checked > 0 && (!needs_read || operations.iter().any(write_order::has_read))
     }
 }
 
@@ -260,7 +258,7 @@ impl ViolationKind {
                 Reason::OldAfterNew => {
                     write!(text, " saw {seen}, though {timed_other} saw {other_seen} before, which is newer")
                 }
-                Reason::SameBefore => write!(text, " saw {seen}, which {timed_other} saw too, and both changed it"),
+                Reason::LostUpdate => write!(text, " saw {seen}, which {timed_other} saw too, and both changed it"),
                 Reason::NoPlace => {
                     let holds = explanation.could_hold.iter().map(|value| value.as_ref());
                     write!(text, " saw {seen}, where one copy would hold {}", join_or(holds))

@@ -66,11 +66,11 @@ fn violation(acks: &[Ack<'_>], left: &LeadershipInterval, right: &LeadershipInte
 fn acks(recording: &(impl Recording + ?Sized)) -> Vec<Ack<'_>> {
     let mut acks = Vec::new();
     for pair in recording.events().windows(2) {
-        let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].what, pair[1].what) else { continue };
-        let record = recording.journey(message);
+        let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].kind, pair[1].kind) else { continue };
+        let record = recording.message_record(message);
         let write = &recording.operations()[op.0 as usize];
         if let (Endpoint::Replica(replica), Endpoint::Client(_)) = (record.from, record.to)
-            && write.action.is_write()
+            && write.command.is_write()
             && write.outcome.is_done()
         {
             acks.push(Ack { write, replica, at: record.sent });
@@ -93,14 +93,14 @@ mod tests {
         let failover = Failover { ping, timeout, majority: true, fencing, startup: Tick::ZERO };
         let protocol = SingleLeader { acks, failover: Some(failover), ..SingleLeader::new(3) };
         let client_timeout = Tick(50_000);
-        let setup = Setup { n_clients: 3, patience: client_timeout, steps: parse_steps(steps).0, ..Setup::default() };
+        let setup = Setup { n_clients: 3, client_timeout, steps: parse_steps(steps).0, ..Setup::default() };
         let trace = run(&protocol, &setup).trace;
         let verdict = check(&trace);
         let mut text = String::new();
         for violation in &verdict.violations {
             text += &format!("{} {}\n", ms(violation.at), violation.sentence(&trace.operations));
         }
-        expect.assert_eq(&format!("{text}{} judged", verdict.n_judged));
+        expect.assert_eq(&format!("{text}{} judged", verdict.n_checked));
     }
 
     const PARTITION: &str =

@@ -31,7 +31,7 @@ pub(super) fn missed_write<'a>(write_order: &WriteOrder<'a>, read: &Operation) -
     // A write that was invoked before all those seen is not newer than any. Skipping these keeps long runs fast.
     let oldest_seen = read.outcome.seen().iter().map(|seen| seen.write.0 as usize).min().unwrap_or_default();
     let since = write_order.operations.get(oldest_seen..read.id.0 as usize).unwrap_or_default();
-    let writes = since.iter().filter(|write| write.action.is_write() && write.key == read.key);
+    let writes = since.iter().filter(|write| write.command.is_write() && write.key == read.key);
     let done: Vec<&Operation> = writes.filter(precedes_read).collect();
     write_order.missed(read.outcome.seen(), &done)
 }
@@ -39,8 +39,8 @@ pub(super) fn missed_write<'a>(write_order: &WriteOrder<'a>, read: &Operation) -
 /// Returns the last add that completed before the read began and whose element the read lacks, if the key has no other
 /// kind of write.
 fn missed_add<'a>(write_order: &WriteOrder<'a>, read: &Operation) -> Option<&'a Operation> {
-    let only_grows = || write_order.writes_to(read).all(|write| matches!(write.action, Command::Add(_)));
-    if read.action != Command::Read || !only_grows() {
+    let only_grows = || write_order.writes_to(read).all(|write| matches!(write.command, Command::Add(_)));
+    if read.command != Command::Read || !only_grows() {
         return None;
     }
     let is_absent = |add: &Operation| !read.outcome.seen().iter().any(|seen| has_effect_of(&seen.value, add));

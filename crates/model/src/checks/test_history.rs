@@ -65,7 +65,7 @@ pub(super) fn format_verdict(text: &str, checker: impl Fn(&WriteOrder<'_>) -> Ve
     }
     assert_eq!(verdict.is_violated(), !lines.is_empty());
     let undecided = if verdict.finding == Finding::Undecided { ", undecided" } else { "" };
-    lines.push(format!("{} judged{undecided}", verdict.n_judged));
+    lines.push(format!("{} judged{undecided}", verdict.n_checked));
     lines.join("\n")
 }
 
@@ -74,7 +74,7 @@ fn parse_operation(line: &str, id: OpId) -> Operation {
     let (client, command) = request.split_once(' ').expect(line);
     let (verb, rest) = command.split_once(' ').expect(line);
     let step: Step = format!("0 {verb} {client} {rest}").parse().expect(line);
-    let Action::Ask(ClientRequest { client, key, action: Some(action), .. }) = step.deed else {
+    let Action::Request(ClientRequest { client, key, action: Some(action), .. }) = step.action else {
         panic!("no operation: {line}")
     };
     let (invoked, end) = timing.split_once("..").expect(line);
@@ -83,7 +83,7 @@ fn parse_operation(line: &str, id: OpId) -> Operation {
     let invoked = tick(invoked).expect(line);
     let outcome = Outcome::Pending;
     let after = Vec::new();
-    Operation { id, client, replica: client, key, action, invoked, received: None, returned, outcome, after }
+    Operation { id, client, replica: client, key, command: action, invoked, received: None, returned, outcome, after }
 }
 
 fn parse_outcome(history: &[Operation], key: ShortStr, answer: &str) -> Outcome {
@@ -113,7 +113,7 @@ fn parse_read_value(history: &[Operation], key: ShortStr, text: &str) -> ReadVal
         (None, Ok(number)) => Value::Number(number),
         (None, Err(_)) => Value::Word(text.parse().expect(text)),
     };
-    let is_source = |other: &&Operation| other.key == key && other.action == Command::Write(value.clone());
+    let is_source = |other: &&Operation| other.key == key && other.command == Command::Write(value.clone());
     let source = || history.iter().rev().find(is_source).expect(text).id;
     let write = write.map_or_else(source, |write| OpId(write.parse().expect(text)));
     ReadValue { value, write }
@@ -124,8 +124,8 @@ fn dependencies(history: &[Operation], operation: &Operation) -> Vec<OpId> {
     let is_earlier =
         |other: &&Operation| other.id < operation.id && other.client == operation.client && other.key == operation.key;
     let mut after = Vec::new();
-    for other in history.iter().filter(is_earlier).filter(|_| operation.action.is_write()) {
-        let own_write = (other.action.is_write() && other.outcome.is_done()).then_some(other.id);
+    for other in history.iter().filter(is_earlier).filter(|_| operation.command.is_write()) {
+        let own_write = (other.command.is_write() && other.outcome.is_done()).then_some(other.id);
         after.extend(other.outcome.seen().iter().map(|seen| seen.write).chain(own_write));
     }
     after

@@ -35,13 +35,13 @@ pub fn is_before(first: &Operation, second: &Operation) -> bool {
 /// Returns whether the operation returned a value to its client. An overwrite never counts, whatever the protocol
 /// reports.
 pub fn has_read(operation: &Operation) -> bool {
-    operation.outcome.is_answer() && !matches!(operation.action, Command::Write(_))
+    operation.outcome.is_answer() && !matches!(operation.command, Command::Write(_))
 }
 
 impl<'a> WriteOrder<'a> {
     /// Computes the order for a history. Each operation's id must be its index.
     pub fn new(operations: &'a [Operation]) -> WriteOrder<'a> {
-        let writes = operations.iter().filter(|operation| operation.action.is_write());
+        let writes = operations.iter().filter(|operation| operation.command.is_write());
         let mut order = WriteOrder {
             operations,
             writes: writes.map(|write| write.id).collect(),
@@ -149,7 +149,7 @@ fn has_bit(row: &[u64], bit: usize) -> bool {
 
 /// Returns whether `value` contains the write's effect, whichever write produced it. A merged set reflects many adds.
 pub fn has_effect_of(value: &Value, write: &Operation) -> bool {
-    match (&write.action, value) {
+    match (&write.command, value) {
         (Command::Add(word), Value::Set(words)) => words.contains(word),
         _ => false,
     }

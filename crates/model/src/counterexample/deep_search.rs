@@ -19,7 +19,7 @@ use crate::lookup::LookupSet;
 use crate::protocol::Protocol;
 use crate::tick::Tick;
 use crate::trace::DeliveryStatus;
-use crate::world::World;
+use crate::world::Simulator;
 
 /// Maximum number of visited states, which take about 150 MB.
 const STATES_MAX: usize = 5_000_000;
@@ -39,8 +39,7 @@ pub struct DeepSearch<P: Protocol> {
 /// code.
 pub trait DeepSearchJob<P: Protocol> {
     /// Expands one more state. Breaks with a counterexample, or with the number of steps up to which there is none.
-    #[doc(alias = "resume")]
-    fn go_on(&mut self, spec: &SearchSpec<P>) -> ControlFlow<Result<Counterexample, u8>>;
+    fn resume(&mut self, spec: &SearchSpec<P>) -> ControlFlow<Result<Counterexample, u8>>;
 
     /// Returns the number of schedules tried and the number of states still to be expanded.
     fn n_runs(&self) -> (u32, u32);
@@ -86,7 +85,7 @@ impl<P: Protocol> SearchSpec<P> {
         if self.scope.n_long == 0 {
             return None;
         }
-        let deep = self.long.as_ref()?;
+        let deep = self.deep_search.as_ref()?;
         Some((deep.start)(self, deep.heartbeat))
     }
 }
@@ -191,7 +190,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchState<P> {
 }
 
 impl<P: Protocol<Replica: Debug, Timer: Clone>> DeepSearchJob<P> for DeepSearchState<P> {
-    fn go_on(&mut self, spec: &SearchSpec<P>) -> ControlFlow<Result<Counterexample, u8>> {
+    fn resume(&mut self, spec: &SearchSpec<P>) -> ControlFlow<Result<Counterexample, u8>> {
         let is_level_done = self.next == self.end;
         if is_level_done {
             // A level with a violation that could not be reproduced does not count as covered.
@@ -230,14 +229,14 @@ impl<P: Protocol> SearchSpec<P> {
     ) -> Option<Counterexample> {
         *n_left = n_left.checked_sub(1)?;
         let setup = self.setup_with(schedule.steps(self.setup.n_replicas));
-        let mut world = World::new(&self.protocol, &setup);
-        world.advance_until_quiescent();
-        let quiescent_at = world.trace().events.last().map_or(Tick::ZERO, |event| event.at);
+        let mut simulator = Simulator::new(&self.protocol, &setup);
+        simulator.advance_until_quiescent();
+        let quiescent_at = simulator.trace().events.last().map_or(Tick::ZERO, |event| event.at);
         // Wait for one round of heartbeats and their replies.
         let mut later = quiescent_at + heartbeat;
         for _ in 0..2 {
-            world.advance(later);
-            let in_flight = world.trace().journeys.iter().filter(|it| it.fate == DeliveryStatus::Underway);
+            simulator.advance(later);
+            let in_flight = simulator.trace().messages.iter().filter(|it| it.status == DeliveryStatus::InFlight);
             later = in_flight.map(|it| it.due).max().unwrap_or(later);
         }
         [later, quiescent_at].into_iter().find_map(|at| match moves {

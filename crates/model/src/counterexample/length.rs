@@ -8,13 +8,13 @@ use crate::trace::{EventKind, Recording};
 ///
 /// Final heals and releases do not count, because the search also adds them to its runs without counting them.
 pub fn length(recording: &dyn Recording) -> (usize, usize) {
-    let happened = recording.events().iter().rev().filter_map(|event| match event.what {
-        EventKind::Step(at) => recording.steps().get(usize::from(at)).map(|step| &step.deed),
+    let happened = recording.events().iter().rev().filter_map(|event| match event.kind {
+        EventKind::Step(at) => recording.steps().get(usize::from(at)).map(|step| &step.action),
         _ => None,
     });
     let counted = |action: &&Action| !matches!(action, Action::Hold(_) | Action::Release(_));
     let n_steps = happened.filter(counted).skip_while(|action| matches!(action, Action::Heal(_))).count();
-    (n_steps, recording.journeys().iter().filter(|record| record.was_held).count())
+    (n_steps, recording.messages().iter().filter(|record| record.was_held).count())
 }
 
 impl Counterexample {

@@ -58,7 +58,7 @@ use crate::protocol::Protocol;
 use crate::scenario::{AT_MAX, Action, HoldTarget, Step};
 use crate::tick::Tick;
 use crate::trace::{EventKind, Trace};
-use crate::world::{Run, Setup, TIME_MAX, World, run};
+use crate::world::{Run, Setup, Simulator, TIME_MAX, run};
 
 /// The input of a counterexample search.
 #[derive(Clone, Debug, PartialEq)]
@@ -71,8 +71,7 @@ pub struct SearchSpec<P: Protocol> {
     pub property: Property,
     pub scope: Scope,
     /// Enables the deep search, which runs after the short schedules.
-    #[doc(alias = "deep_search")]
-    pub long: Option<DeepSearch<P>>,
+    pub deep_search: Option<DeepSearch<P>>,
 }
 
 /// The result of a counterexample search.
@@ -125,7 +124,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
     /// Creates a search that starts from the empty schedule.
     pub fn new(mut spec: SearchSpec<P>) -> Search<P> {
         let scope = &mut spec.scope;
-        if spec.long.is_some() && deep_search::supports(spec.property) && scope.n_steps >= N_STEPS_SHORT {
+        if spec.deep_search.is_some() && deep_search::supports(spec.property) && scope.n_steps >= N_STEPS_SHORT {
             let has_reads = spec.property != Property::NoAckedWriteLost;
             let n_more = if has_reads { N_STEPS_EXTRA.1 } else { N_STEPS_EXTRA.0 };
             scope.n_late = scope.n_steps - N_STEPS_SHORT + 1;
@@ -175,33 +174,34 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         self.n_runs += 1;
         let spec = &self.spec;
         let setup = spec.setup_with(schedule.steps(spec.setup.n_replicas));
-        let mut world = World::new(&spec.protocol, &setup);
-        world.advance_until_quiescent();
+        let mut simulator = Simulator::new(&spec.protocol, &setup);
+        simulator.advance_until_quiescent();
 
         let is_prefix_checkable = check::is_prefix_checkable(spec.property);
         let may_violate = if is_prefix_checkable {
-            check::is_violated_so_far(spec.property, world.trace())
+            check::is_violated_so_far(spec.property, simulator.trace())
         } else {
             schedule.has_enough_requests(spec.property)
         };
         let mut successors = Successors { spec, schedule, schedules: Vec::new() };
-        // The delays come from the trace so far, before the world runs on below.
-        successors.add_delays(world.trace());
+        // The delays come from the trace so far, before the simulator runs on below.
+        successors.add_delays(simulator.trace());
 
         // After the last step, only delaying a message can change a property that is checked on prefixes.
         let is_last_step = is_prefix_checkable && schedule.n_steps == spec.scope.n_steps;
-        let is_repeat = !is_last_step && !self.visited.insert(state_hash::fingerprint(&world, schedule.state_key()));
+        let is_repeat =
+            !is_last_step && !self.visited.insert(state_hash::fingerprint(&simulator, schedule.state_key()));
         // A state that was visited before has no branch points, so it is neither checked nor extended again.
         let points = if is_repeat {
             Vec::new()
         } else {
-            advance_to_branch_points(&mut world, schedule.has_faults(), is_last_step)
+            advance_to_branch_points(&mut simulator, schedule.has_faults(), is_last_step)
         };
 
         if may_violate && !points.is_empty() {
             let found = if schedule.is_healed() {
                 // With nothing to heal or release, this run is already the complete one.
-                spec.check_run(schedule, world.run_to_end())
+                spec.check_run(schedule, simulator.run_to_end())
             } else {
                 points.iter().find_map(|(at, _)| spec.check_healed(schedule, *at))
             };
@@ -237,7 +237,7 @@ impl<P: Protocol<Replica: Debug>> Search<P> {
         }
         let Some(deep) = &mut self.deep else { return Some(self.result(None, 0)) };
 
-        match deep.go_on(&self.spec) {
+        match deep.resume(&self.spec) {
             ControlFlow::Continue(()) => None,
             ControlFlow::Break(Ok(found)) => {
                 let n_long = found.n_steps;
@@ -255,7 +255,7 @@ impl<P: Protocol> SearchSpec<P> {
         // A prefix violation needs two writes and two reads, which leaves no budget for delayed messages.
         let (n_steps, n_late) = if property == Property::ConsistentPrefix { (4, 0) } else { (2, 3) };
         let scope = Scope { n_steps, n_late, n_long: 0, special: 0, can_stand: false };
-        SearchSpec { protocol, setup, n_homes, property, scope, long: None }
+        SearchSpec { protocol, setup, n_homes, property, scope, deep_search: None }
     }
 
     fn setup_with(&self, steps: Vec<Step>) -> Setup {
@@ -273,9 +273,9 @@ impl<P: Protocol> SearchSpec<P> {
         if !check::is_violated(self.property, &self.protocol, &finished, self.n_homes) {
             return None;
         }
-        let Trace { steps, journeys, operations, .. } = finished.trace;
-        let late = steps.iter().filter_map(|step| match step.deed {
-            Action::Hold(HoldTarget::Message(message)) => journeys.get(message.0 as usize),
+        let Trace { steps, messages, operations, .. } = finished.trace;
+        let late = steps.iter().filter_map(|step| match step.action {
+            Action::Hold(HoldTarget::Message(message)) => messages.get(message.0 as usize),
             _ => None,
         });
         let late = late.map(|record| (record.from, record.to)).collect();
@@ -309,14 +309,14 @@ impl<P: Protocol<Replica: Debug>> Job for Search<P> {
 /// all clients have responses but messages are still in flight; when all messages have arrived; and when all timeouts
 /// have fired and background activity has settled.
 fn advance_to_branch_points<P: Protocol>(
-    world: &mut World<'_, P>,
+    simulator: &mut Simulator<'_, P>,
     has_faults: bool,
     is_last_step: bool,
 ) -> Vec<(Tick, u32)> {
-    let has_pending_ops = world.has_pending_ops();
-    let trace = world.trace();
+    let has_pending_ops = simulator.has_pending_ops();
+    let trace = simulator.trace();
     let quiescent_at = trace.events.last().map_or(Tick::ZERO, |event| event.at);
-    let last_step = trace.events.iter().rfind(|event| matches!(event.what, EventKind::Step(_)));
+    let last_step = trace.events.iter().rfind(|event| matches!(event.kind, EventKind::Step(_)));
     let last_step_at = last_step.map_or(quiescent_at, |step| step.at);
 
     let mut points = Vec::new();
@@ -330,12 +330,12 @@ fn advance_to_branch_points<P: Protocol>(
     points.push(branch_point(trace, quiescent_at));
 
     if !is_last_step && (has_faults || has_pending_ops) {
-        world.advance(TIME_MAX);
-        let trace = world.trace();
+        simulator.advance(TIME_MAX);
+        let trace = simulator.trace();
         if has_pending_ops && let Some(at) = last_response(&trace.operations) {
             points.push(branch_point(trace, at));
         }
-        points.push(branch_point(trace, world.end()));
+        points.push(branch_point(trace, simulator.end()));
     }
 
     // The next step cannot precede the last one, and a time beyond `AT_MAX` cannot be written in a URL.
@@ -345,7 +345,7 @@ fn advance_to_branch_points<P: Protocol>(
 
 /// Returns `at` with the number of messages sent before the next whole millisecond.
 fn branch_point<P: Protocol>(trace: &Trace<P>, at: Tick) -> (Tick, u32) {
-    (at, trace.journeys.partition_point(|record| record.sent < next_ms(at)) as u32)
+    (at, trace.messages.partition_point(|record| record.sent < next_ms(at)) as u32)
 }
 
 fn last_response(operations: &[Operation]) -> Option<Tick> {
@@ -354,7 +354,7 @@ fn last_response(operations: &[Operation]) -> Option<Tick> {
 
 fn has_request_in_flight<P: Protocol>(trace: &Trace<P>, at: Tick) -> bool {
     let requests = schedule::sent_messages(trace, 0).into_iter().filter(|(_, is_reply)| !is_reply);
-    let mut records = requests.map(|(message, _)| trace.journeys[message.0 as usize]);
+    let mut records = requests.map(|(message, _)| trace.messages[message.0 as usize]);
     records.any(|record| record.sent <= at && record.due > next_ms(at))
 }
 

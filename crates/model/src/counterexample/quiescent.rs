@@ -2,8 +2,8 @@
 //! next.
 //!
 //! It calls the protocol's own handlers without the event queue, randomness and trace of a
-//! [`World`](crate::world::World). A step therefore takes microseconds, and a stored state can be expanded any number
-//! of times.
+//! [`Simulator`](crate::world::Simulator). A step therefore takes microseconds, and a stored state can be expanded any
+//! number of times.
 //!
 //! Allocation would cost more than the handlers, so states are pooled: a step overwrites an old state, copying only the
 //! servers and operations that differ. That needs a replica type with an efficient `clone_from`; a derived `Clone` is
@@ -299,7 +299,7 @@ impl<P: Protocol<Replica: Debug, Timer: Clone>> QuiescentCluster<'_, P> {
             Property::NoAckedWriteLost => self.can_lose_write(state, ELECTIONS_MAX),
             property => {
                 let Environment { operations, now, .. } = &state.env;
-                let is_new_read = |it: &Operation| it.returned == Some(*now) && !it.action.is_write();
+                let is_new_read = |it: &Operation| it.returned == Some(*now) && !it.command.is_write();
                 operations.iter().any(is_new_read) && check::is_violated_by_history(property, operations)
             }
         }
@@ -433,7 +433,7 @@ impl<P: Protocol> Environment<P> {
             client,
             replica,
             key,
-            action: action.clone(),
+            command: action.clone(),
             invoked: self.now,
             received: Some(self.now),
             returned: None,
@@ -447,7 +447,7 @@ impl<P: Protocol> Environment<P> {
         let operation = &mut self.operations[op.0 as usize];
         if operation.returned.is_none() {
             self.revisions[op.0 as usize] = self.revision;
-            self.acked |= u32::from(operation.action.is_write() && outcome.is_done()) << op.0;
+            self.acked |= u32::from(operation.command.is_write() && outcome.is_done()) << op.0;
             operation.returned = Some(self.now);
             operation.outcome = outcome;
         }
@@ -464,8 +464,8 @@ impl<P: Protocol<Replica: Debug>> QuiescentState<P> {
         for (at, operation) in operations.iter().enumerate() {
             // Hash each response by its position among the invocations; it precedes those of later steps.
             let n_before = |end: Tick| (at + operations[at..].iter().take_while(|it| it.invoked <= end).count()) as u64;
-            hash.word(operation.returned.map_or(0, n_before) << 1 | u64::from(operation.action.is_write()));
-            let seen = if operation.action.is_write() { &[] } else { operation.outcome.seen() };
+            hash.word(operation.returned.map_or(0, n_before) << 1 | u64::from(operation.command.is_write()));
+            let seen = if operation.command.is_write() { &[] } else { operation.outcome.seen() };
             seen.iter().for_each(|seen| hash.word(u64::from(seen.write.0) + 1));
         }
         hash.finalize()

@@ -104,7 +104,7 @@ impl Schedule {
                 Move::Read { client, replica, key } => request_action(client, replica, key, Command::Read),
                 Move::Crash(replica) => Action::Crash(replica),
                 Move::Restart(replica) => Action::Restart(replica),
-                Move::ElectionTimeout(replica) => Action::Stand(replica),
+                Move::ElectionTimeout(replica) => Action::ElectionTimeout(replica),
                 Move::Partition(servers) => Action::Partition(links_between(servers, n_replicas)),
                 Move::Heal => Action::Heal(None),
                 Move::Delay(message) => Action::Hold(HoldTarget::Message(MessageId(message))),
@@ -232,10 +232,10 @@ impl<P: Protocol> Successors<'_, P> {
             return;
         }
         for (message, is_reply) in sent_messages(trace, self.schedule.delay_from) {
-            let record = trace.journeys[message.0 as usize];
+            let record = trace.messages[message.0 as usize];
             let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { continue };
             if is_reply
-                || record.fate != DeliveryStatus::Delivered
+                || record.status != DeliveryStatus::Delivered
                 || trace.is_routine(message)
                 || self.representatives() >> to & 1 == 0
             {
@@ -337,7 +337,7 @@ pub fn next_ms(at: Tick) -> Tick {
 }
 
 fn request_action(client: u8, replica: u8, key: u8, action: Command) -> Action {
-    Action::Ask(ClientRequest { client, replica: Some(replica), key: key_name(key), action: Some(action) })
+    Action::Request(ClientRequest { client, replica: Some(replica), key: key_name(key), action: Some(action) })
 }
 
 /// Returns the name of the key with this index.
@@ -359,12 +359,12 @@ pub fn sent_messages<P: Protocol>(trace: &Trace<P>, from: u32) -> Vec<(MessageId
     let mut arrived = None;
     let mut sent = Vec::new();
     for event in &trace.events {
-        match event.what {
+        match event.kind {
             EventKind::Delivered(message) => arrived = Some((event.at, message)),
             EventKind::Sent(message) if message.0 >= from => {
-                let record = trace.journey(message);
+                let record = trace.message_record(message);
                 let is_reply = arrived.is_some_and(|(at, cause)| {
-                    let cause = trace.journey(cause);
+                    let cause = trace.message_record(cause);
                     at == event.at && (cause.from, cause.to) == (record.to, record.from)
                 });
                 sent.push((message, is_reply));

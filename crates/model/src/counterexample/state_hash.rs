@@ -11,7 +11,7 @@ use crate::ids::MessageId;
 use crate::prng::Fnv1a;
 use crate::protocol::Protocol;
 use crate::trace::{DeliveryStatus, Recording};
-use crate::world::World;
+use crate::world::Simulator;
 
 /// A number with at least this many digits is taken to be random. The latest possible time has one digit fewer.
 const RANDOM_DIGITS_MIN: usize = 10;
@@ -55,27 +55,28 @@ impl DebugHasher {
 
     /// Hashes the same information as formatting the operation would, but much faster.
     fn hash_operation(&mut self, operation: &Operation) {
-        let Operation { id: _, client, replica, key, action, invoked, received, returned, outcome, after } = operation;
+        let Operation { id: _, client, replica, key, command, invoked, received, returned, outcome, after } = operation;
         self.hash_token(&[*client, *replica]);
         self.hash.word(key.bits());
         for time in [Some(*invoked), *received, *returned] {
             self.hash.word(time.is_some().into());
             self.times.extend(time.map(|time| time.0));
         }
-        let _ = write!(self, "{action:?}{outcome:?}{after:?}");
+        let _ = write!(self, "{command:?}{outcome:?}{after:?}");
     }
 }
 
 /// Hashes the state that a schedule has reached. `extra` is the schedule's own part of that state.
-pub fn fingerprint<P: Protocol<Replica: Debug>>(world: &World<'_, P>, extra: impl Debug) -> u64 {
+pub fn fingerprint<P: Protocol<Replica: Debug>>(simulator: &Simulator<'_, P>, extra: impl Debug) -> u64 {
     let mut hasher = DebugHasher::default();
-    for (replica, is_up) in world.replicas() {
+    for (replica, is_up) in simulator.replicas() {
         let _ = write!(hasher, "{replica:?}{is_up}");
     }
-    let trace = world.trace();
+    let trace = simulator.trace();
     trace.operations.iter().for_each(|operation| hasher.hash_operation(operation));
     let _ = write!(hasher, "{extra:?}");
-    for (message, record) in (0..).zip(&trace.journeys).filter(|(_, record)| record.fate == DeliveryStatus::Underway) {
+    for (message, record) in (0..).zip(&trace.messages).filter(|(_, record)| record.status == DeliveryStatus::InFlight)
+    {
         let _ = write!(hasher, "{}{}{}", record.from, record.to, trace.label(MessageId(message)));
     }
     let DebugHasher { mut hash, times, .. } = hasher;

@@ -29,12 +29,12 @@ fn leaderless_spec(
         n_replicas: protocol.n_replicas(),
         n_clients: 6,
         network: NetworkSetup { latency, ..NetworkSetup::default() },
-        patience: Tick(100_000),
+        client_timeout: Tick(100_000),
         settle: Tick(if protocol.has_hints { 60_000 } else { 10_000 }),
         ..Setup::default()
     };
     let scope = Scope { n_steps, n_late, n_long: 0, special: 0, can_stand: false };
-    SearchSpec { n_homes: protocol.n, protocol, setup, property, scope, long: None }
+    SearchSpec { n_homes: protocol.n, protocol, setup, property, scope, deep_search: None }
 }
 
 /// Exhaustive search without reductions, over every replica, message and client.
@@ -53,16 +53,16 @@ impl<P: Protocol> BruteForce<'_, P> {
     fn violates(&mut self, schedule: &mut Vec<Step>, (steps, late): (u8, u8), from: u32) -> bool {
         let spec = self.spec;
         let setup = spec.setup_with(schedule.clone());
-        let mut world = World::new(&spec.protocol, &setup);
-        world.advance_until_quiescent();
+        let mut simulator = Simulator::new(&spec.protocol, &setup);
+        simulator.advance_until_quiescent();
         let messages: Vec<u32> = (from..)
-            .zip(world.trace().journeys.iter().skip(from as usize))
+            .zip(simulator.trace().messages.iter().skip(from as usize))
             .filter(|(_, it)| it.from.replica().is_some() && it.to.replica().is_some())
             .map(|(message, _)| message)
             .collect();
-        let quiescent_at = world.trace().events.last().map_or(Tick::ZERO, |event| event.at);
-        world.advance(TIME_MAX);
-        let done = world.finish().trace;
+        let quiescent_at = simulator.trace().events.last().map_or(Tick::ZERO, |event| event.at);
+        simulator.advance(TIME_MAX);
+        let done = simulator.finish().trace;
         let answered = done.operations.iter().filter_map(|operation| operation.returned).max();
         let mut times: Vec<Tick> = answered.into_iter().chain([quiescent_at, done.end]).collect();
         times.sort();
@@ -80,14 +80,14 @@ impl<P: Protocol> BruteForce<'_, P> {
         }
         let times = times.iter().map(|at| {
             let at = Tick((at.0 / 1_000 + 1) * 1_000);
-            (at, done.journeys.partition_point(|it| it.sent < at) as u32)
+            (at, done.messages.partition_point(|it| it.sent < at) as u32)
         });
-        let is_request = schedule.last().is_some_and(|step| matches!(step.deed, Action::Ask(_)));
+        let is_request = schedule.last().is_some_and(|step| matches!(step.action, Action::Request(_)));
         // A delayed message must have been sent by then, or its id would refer to a different message.
         let times = times.filter(|(_, n_sent)| from <= *n_sent);
         let times: Vec<_> = times.chain(last.filter(|_| is_request).map(|at| (at, from))).collect();
         for (at, from) in times {
-            if schedule.last().is_some_and(|step| matches!(step.deed, Action::Hold(_)))
+            if schedule.last().is_some_and(|step| matches!(step.action, Action::Hold(_)))
                 && self.violates_after(schedule, Step::once(at, Action::Release(None)), (steps, late), from)
             {
                 return true;
@@ -110,18 +110,18 @@ impl<P: Protocol> BruteForce<'_, P> {
 
     /// Returns every possible next step, including no-ops.
     fn next_actions(&self, schedule: &[Step]) -> Vec<Action> {
-        let n_requests = schedule.iter().filter(|step| matches!(step.deed, Action::Ask(_))).count() as u8;
+        let n_requests = schedule.iter().filter(|step| matches!(step.action, Action::Request(_))).count() as u8;
         let is_write =
-            |step: &&Step| matches!(&step.deed, Action::Ask(request) if request.action != Some(Command::Read));
+            |step: &&Step| matches!(&step.action, Action::Request(request) if request.action != Some(Command::Read));
         let value = schedule.iter().filter(is_write).count() + 1;
         let text = |r: u8| {
             let others: Vec<String> = (0..3).filter(|it| *it != r).map(|it| format!("r{it}")).collect();
             let faults = format!("0 crash r{r};0 restart r{r};0 partition r{r} | {}", others.join(" "));
             (0..=n_requests).fold(faults, |text, c| format!("{text};0 read c{c} r{r} x;0 write c{c} r{r} x={value}"))
         };
-        let steps = (0..3).flat_map(|r| parse_steps(&text(r)).0).map(|step| step.deed);
+        let steps = (0..3).flat_map(|r| parse_steps(&text(r)).0).map(|step| step.action);
         // At most one of the three replicas may be down.
-        let n = |predicate: fn(&Action) -> bool| schedule.iter().filter(|step| predicate(&step.deed)).count();
+        let n = |predicate: fn(&Action) -> bool| schedule.iter().filter(|step| predicate(&step.action)).count();
         let is_one_down = n(|it| matches!(it, Action::Crash(_))) > n(|it| matches!(it, Action::Restart(_)));
         let is_enabled = |it: &Action| !is_one_down || !matches!(it, Action::Crash(_));
         steps.chain([Action::Heal(None)]).filter(is_enabled).collect()
@@ -208,20 +208,20 @@ fn raft(rules: SafetyRules, property: Property, n_long: u8) -> SearchSpec<Raft> 
     let latency = Latency::Uniform { min: Tick(1_000), max: Tick(10_000) };
     let setup = Setup {
         network: NetworkSetup { latency, ..NetworkSetup::default() },
-        patience: Tick(500_000),
+        client_timeout: Tick(500_000),
         settle: Tick(400_000),
         ..Setup::default()
     };
     let spec = SearchSpec::new(Raft { rules, ..Raft::new(3) }, setup, 3, property);
     let scope = Scope { n_long, special: 1, can_stand: true, ..spec.scope };
-    SearchSpec { scope, long: Some(DeepSearch::new(HEARTBEAT)), ..spec }
+    SearchSpec { scope, deep_search: Some(DeepSearch::new(HEARTBEAT)), ..spec }
 }
 
 /// Runs only the deep search. Returns its counterexample, or the depth up to which there is none.
 fn run_deep_search(spec: &SearchSpec<Raft>) -> Result<Counterexample, u8> {
     let mut search = spec.deep_search().expect("the deep search is enabled");
     loop {
-        if let ControlFlow::Break(end) = search.go_on(spec) {
+        if let ControlFlow::Break(end) = search.resume(spec) {
             return end;
         }
     }
@@ -328,7 +328,7 @@ fn raft_digest_distinguishes_the_same_states_as_debug_output() {
 
 #[test]
 fn a_recycled_state_equals_a_fresh_one() {
-    let spec = raft(SafetyRules::without(SafetyRule::KeepLog), Property::NoStaleRead, 4);
+    let spec = raft(SafetyRules::without(SafetyRule::PersistLog), Property::NoStaleRead, 4);
     let summary = |state: &QuiescentState<Raft>| {
         let servers: Vec<_> = state.servers.iter().map(|server| &server.state).collect();
         (format!("{servers:?}"), state.fingerprint())

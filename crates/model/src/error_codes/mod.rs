@@ -24,8 +24,7 @@ pub mod reed_solomon;
 /// Message length in bits.
 pub const N_BITS: u32 = 64;
 /// Message length in bytes.
-#[doc(alias = "n_bytes")]
-pub const N_CHARACTERS: u32 = 8;
+pub const N_BYTES: u32 = 8;
 
 /// An error-detecting or error-correcting code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,9 +40,8 @@ pub enum Code {
 pub const CODES: [Code; 5] = [Code::Parity, Code::Sum, Code::Crc, Code::Hamming, Code::ReedSolomon];
 
 /// A codeword (a message with its check bits), or a mask of the bits flipped in one. Big-endian.
-#[doc(alias = "codeword")]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Block {
+pub struct Codeword {
     pub message: u64,
     /// The check bits, in the lowest [`Code::n_check`] bits.
     pub check: u32,
@@ -53,14 +51,11 @@ pub struct Block {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DecodeResult {
     /// The check bits match.
-    #[doc(alias = "valid")]
-    Fine,
+    Valid,
     /// An error was detected and not corrected.
-    #[doc(alias = "detected")]
-    Wrong,
+    Detected,
     /// An error was corrected; contains the corrected message.
-    #[doc(alias = "corrected")]
-    Repaired(u64),
+    Corrected(u64),
 }
 
 /// Result of decoding, compared with the message that was sent.
@@ -71,20 +66,17 @@ pub enum CheckOutcome {
     /// The error was corrected.
     Repaired,
     /// The error was detected, so the receiver can request a retransmission.
-    #[doc(alias = "detected")]
-    Noticed,
+    Detected,
     /// The error was not detected, and the receiver accepts a wrong message.
-    #[doc(alias = "undetected")]
-    Unnoticed,
+    Undetected,
     /// The decoder miscorrected, and the receiver accepts a wrong message.
-    #[doc(alias = "miscorrected")]
-    Misrepaired,
+    Miscorrected,
 }
 
 impl CheckOutcome {
     /// Returns whether the receiver accepts a wrong message (silent corruption).
     pub fn is_silent_corruption(self) -> bool {
-        matches!(self, CheckOutcome::Unnoticed | CheckOutcome::Misrepaired)
+        matches!(self, CheckOutcome::Undetected | CheckOutcome::Miscorrected)
     }
 }
 
@@ -111,30 +103,29 @@ impl Code {
 
     /// Decodes a block in which the last `n_lost` message bytes are erased, ignoring their contents. Only Reed–Solomon
     /// can recover erasures.
-    #[doc(alias = "decode")]
-    pub fn read(self, block: Block, n_lost: u32) -> DecodeResult {
+    pub fn decode(self, block: Codeword, n_lost: u32) -> DecodeResult {
         if self == Code::ReedSolomon {
-            return reed_solomon::read(block, n_lost);
+            return reed_solomon::decode(block, n_lost);
         }
         if n_lost > 0 {
-            return DecodeResult::Wrong;
+            return DecodeResult::Detected;
         }
         if self == Code::Hamming {
-            return hamming::read(block);
+            return hamming::decode(block);
         }
-        if self.check(block.message) == block.check { DecodeResult::Fine } else { DecodeResult::Wrong }
+        if self.check(block.message) == block.check { DecodeResult::Valid } else { DecodeResult::Detected }
     }
 
     /// Simulates sending a message with the given bit flips and its last `n_lost` bytes erased. Returns the outcome and
     /// the message that the receiver accepts, if any.
-    pub fn transmit(self, message: u64, flips: Block, n_lost: u32) -> (CheckOutcome, Option<u64>) {
-        let received = Block { message: message ^ flips.message, check: self.check(message) ^ flips.check };
-        match self.read(received, n_lost) {
-            DecodeResult::Fine if received.message == message => (CheckOutcome::Unchanged, Some(message)),
-            DecodeResult::Fine => (CheckOutcome::Unnoticed, Some(received.message)),
-            DecodeResult::Wrong => (CheckOutcome::Noticed, None),
-            DecodeResult::Repaired(repaired) if repaired == message => (CheckOutcome::Repaired, Some(message)),
-            DecodeResult::Repaired(repaired) => (CheckOutcome::Misrepaired, Some(repaired)),
+    pub fn transmit(self, message: u64, flips: Codeword, n_lost: u32) -> (CheckOutcome, Option<u64>) {
+        let received = Codeword { message: message ^ flips.message, check: self.check(message) ^ flips.check };
+        match self.decode(received, n_lost) {
+            DecodeResult::Valid if received.message == message => (CheckOutcome::Unchanged, Some(message)),
+            DecodeResult::Valid => (CheckOutcome::Undetected, Some(received.message)),
+            DecodeResult::Detected => (CheckOutcome::Detected, None),
+            DecodeResult::Corrected(repaired) if repaired == message => (CheckOutcome::Repaired, Some(message)),
+            DecodeResult::Corrected(repaired) => (CheckOutcome::Miscorrected, Some(repaired)),
         }
     }
 }
@@ -146,19 +137,19 @@ mod tests {
     const SENT: u64 = u64::from_be_bytes(*b"Pay $100");
 
     fn outcomes(received: &[u8; 8]) -> [CheckOutcome; 5] {
-        let flips = Block { message: SENT ^ u64::from_be_bytes(*received), check: 0 };
+        let flips = Codeword { message: SENT ^ u64::from_be_bytes(*received), check: 0 };
         CODES.map(|code| code.transmit(SENT, flips, 0).0)
     }
 
     #[test]
     fn weaker_codes_miss_errors_that_stronger_ones_detect() {
-        use CheckOutcome::{Misrepaired, Noticed, Repaired, Unchanged, Unnoticed};
+        use CheckOutcome::{Detected, Miscorrected, Repaired, Unchanged, Undetected};
         let table = [
             (b"Pay $100", [Unchanged; 5]),
-            (b"Pay $900", [Noticed, Noticed, Noticed, Repaired, Repaired]),
-            (b"Pay $010", [Unnoticed, Unnoticed, Noticed, Noticed, Repaired]),
-            (b"Pay $990", [Noticed, Noticed, Noticed, Misrepaired, Repaired]),
-            (b"Pay $999", [Noticed, Noticed, Noticed, Misrepaired, Noticed]),
+            (b"Pay $900", [Detected, Detected, Detected, Repaired, Repaired]),
+            (b"Pay $010", [Undetected, Undetected, Detected, Detected, Repaired]),
+            (b"Pay $990", [Detected, Detected, Detected, Miscorrected, Repaired]),
+            (b"Pay $999", [Detected, Detected, Detected, Miscorrected, Detected]),
         ];
         for (received, expected) in table {
             assert_eq!(outcomes(received), expected, "{}", String::from_utf8_lossy(received));
@@ -169,9 +160,9 @@ mod tests {
     fn every_single_bit_error_is_detected_or_corrected() {
         for code in CODES {
             let can_repair = matches!(code, Code::Hamming | Code::ReedSolomon);
-            let expected = if can_repair { CheckOutcome::Repaired } else { CheckOutcome::Noticed };
-            let in_message = (0..N_BITS).map(|bit| Block { message: 1 << bit, check: 0 });
-            let in_check = (0..code.n_check()).map(|bit| Block { message: 0, check: 1 << bit });
+            let expected = if can_repair { CheckOutcome::Repaired } else { CheckOutcome::Detected };
+            let in_message = (0..N_BITS).map(|bit| Codeword { message: 1 << bit, check: 0 });
+            let in_check = (0..code.n_check()).map(|bit| Codeword { message: 0, check: 1 << bit });
             for flips in in_message.chain(in_check) {
                 assert_eq!(code.transmit(SENT, flips, 0).0, expected, "{code:?} {flips:?}");
             }

@@ -8,12 +8,12 @@
 //!
 //! The field, its generator and the roots are those of QR codes (ISO/IEC 18004).
 
-use super::{Block, DecodeResult, N_CHARACTERS};
+use super::{Codeword, DecodeResult, N_BYTES};
 
 /// Number of check bytes.
 const N_CHECK: usize = 4;
 /// Block length in bytes.
-const BLOCK_LEN: usize = N_CHARACTERS as usize + N_CHECK;
+const BLOCK_LEN: usize = N_BYTES as usize + N_CHECK;
 
 /// Powers of 2 in GF(256).
 static POWERS: [u8; 255] = {
@@ -113,46 +113,45 @@ fn repair<const N: usize>(block: &mut [u8], positions: &[usize]) {
 
 /// Computes the check bytes of a message.
 pub fn check(message: u64) -> u32 {
-    let mut bytes = to_bytes(Block { message, check: 0 });
+    let mut bytes = to_bytes(Codeword { message, check: 0 });
     repair::<N_CHECK>(&mut bytes, &[8, 9, 10, 11]);
     from_bytes(bytes).check
 }
 
 /// Decodes a block in which the last `n_lost` message bytes are erased.
-#[doc(alias = "decode")]
-pub fn read(received: Block, n_lost: u32) -> DecodeResult {
+pub fn decode(received: Codeword, n_lost: u32) -> DecodeResult {
     let n_lost = n_lost as usize;
     if n_lost > N_CHECK {
-        return DecodeResult::Wrong;
+        return DecodeResult::Detected;
     }
     let mut bytes = to_bytes(received);
     let syndromes = Syndromes::<N_CHECK>::new(&bytes);
     if n_lost == 0 && syndromes.are_zero() {
-        return DecodeResult::Fine;
+        return DecodeResult::Valid;
     }
-    let first_lost = N_CHARACTERS as usize - n_lost;
+    let first_lost = N_BYTES as usize - n_lost;
     let (lost, others): (Vec<usize>, Vec<usize>) =
-        (0..BLOCK_LEN).partition(|position| (first_lost..N_CHARACTERS as usize).contains(position));
+        (0..BLOCK_LEN).partition(|position| (first_lost..N_BYTES as usize).contains(position));
     let left = lost.iter().fold(syndromes, |left, position| left.without(root(*position, BLOCK_LEN)));
     match locate_errors(left, &others, left.n / 2) {
         Some(positions) => {
             repair::<N_CHECK>(&mut bytes, &[positions, lost].concat());
-            DecodeResult::Repaired(from_bytes(bytes).message)
+            DecodeResult::Corrected(from_bytes(bytes).message)
         }
-        None => DecodeResult::Wrong,
+        None => DecodeResult::Detected,
     }
 }
 
-fn to_bytes(Block { message, check }: Block) -> [u8; BLOCK_LEN] {
+fn to_bytes(Codeword { message, check }: Codeword) -> [u8; BLOCK_LEN] {
     let mut bytes = [0; BLOCK_LEN];
     bytes[..8].copy_from_slice(&message.to_be_bytes());
     bytes[8..].copy_from_slice(&check.to_be_bytes());
     bytes
 }
 
-fn from_bytes(bytes: [u8; BLOCK_LEN]) -> Block {
+fn from_bytes(bytes: [u8; BLOCK_LEN]) -> Codeword {
     let number = |bytes: &[u8]| bytes.iter().fold(0, |number, byte| number << 8 | u64::from(*byte));
-    Block { message: number(&bytes[..8]), check: number(&bytes[8..]) as u32 }
+    Codeword { message: number(&bytes[..8]), check: number(&bytes[8..]) as u32 }
 }
 
 #[cfg(test)]
@@ -173,23 +172,23 @@ mod tests {
     proptest! {
         #[test]
         fn corrects_two_errors(message: u64, a in 0..12_usize, b in 0..12_usize, by: [u8; 2]) {
-            let sent = Block { message, check: check(message) };
+            let sent = Codeword { message, check: check(message) };
             let mut all = to_bytes(sent);
             all[a] ^= by[0];
             all[b] ^= by[1];
-            let expected = if from_bytes(all) == sent { DecodeResult::Fine } else { DecodeResult::Repaired(message) };
-            prop_assert_eq!(read(from_bytes(all), 0), expected);
+            let expected = if from_bytes(all) == sent { DecodeResult::Valid } else { DecodeResult::Corrected(message) };
+            prop_assert_eq!(decode(from_bytes(all), 0), expected);
         }
 
         #[test]
         fn corrects_four_erasures_or_two_erasures_and_one_error(message: u64, garbage: u32, at in 0..6_usize) {
-            let sent = Block { message, check: check(message) };
-            let four = Block { message: message ^ u64::from(garbage), ..sent };
-            prop_assert_eq!(read(four, 4), DecodeResult::Repaired(message));
-            let mut all = to_bytes(Block { message: message ^ u64::from(garbage >> 16), ..sent });
+            let sent = Codeword { message, check: check(message) };
+            let four = Codeword { message: message ^ u64::from(garbage), ..sent };
+            prop_assert_eq!(decode(four, 4), DecodeResult::Corrected(message));
+            let mut all = to_bytes(Codeword { message: message ^ u64::from(garbage >> 16), ..sent });
             all[at] ^= 0x55;
-            prop_assert_eq!(read(from_bytes(all), 2), DecodeResult::Repaired(message));
-            prop_assert_eq!(read(four, 5), DecodeResult::Wrong);
+            prop_assert_eq!(decode(from_bytes(all), 2), DecodeResult::Corrected(message));
+            prop_assert_eq!(decode(four, 5), DecodeResult::Detected);
         }
     }
 }

@@ -141,16 +141,16 @@ fn of_result(facts: &RunFacts, operation: &Operation, missed: Option<OpId>, earl
     let at = operation.returned?;
     let new = |kind| Anomaly::new(kind, at, operation.id);
     if !operation.outcome.is_answer() {
-        let kind = if operation.action.is_write() { AnomalyKind::FailedWrite } else { AnomalyKind::FailedRead };
+        let kind = if operation.command.is_write() { AnomalyKind::FailedWrite } else { AnomalyKind::FailedRead };
         return Some(Anomaly { is_refused: facts.is_refused(operation), ..new(kind) });
     }
     // A client that adds is not shown the value that it added to. The harm appears as a lost write.
-    if !matches!(operation.action, Command::Read | Command::Withdraw(_)) {
+    if !matches!(operation.command, Command::Read | Command::Withdraw(_)) {
         return None;
     }
     let goes_back = earlier.is_some();
     let seen = operation.outcome.seen();
-    let has_siblings = operation.action == Command::Read && seen.iter().any(|other| other.value != seen[0].value);
+    let has_siblings = operation.command == Command::Read && seen.iter().any(|other| other.value != seen[0].value);
     match (missed, earlier) {
         (Some(_), _) => Some(Anomaly { witness: missed, goes_back, ..new(AnomalyKind::StaleRead) }),
         (None, Some(_)) => Some(Anomaly { witness: earlier, goes_back, ..new(AnomalyKind::NonMonotonicRead) }),

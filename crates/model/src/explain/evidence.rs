@@ -28,14 +28,14 @@ impl Traced {
     /// Returns the latest that had happened to it by `at`: its delivery, its loss, or else its sending.
     pub fn event_by(&self, at: Tick) -> Event {
         match self.ended.filter(|ended| *ended <= at) {
-            Some(at) if self.fate == DeliveryStatus::Delivered => Event { at, what: EventKind::Delivered(self.id) },
-            Some(at) => Event { at, what: EventKind::Lost(self.id) },
-            None => Event { at: self.sent, what: EventKind::Sent(self.id) },
+            Some(at) if self.status == DeliveryStatus::Delivered => Event { at, kind: EventKind::Delivered(self.id) },
+            Some(at) => Event { at, kind: EventKind::Lost(self.id) },
+            None => Event { at: self.sent, kind: EventKind::Sent(self.id) },
         }
     }
 
     pub fn has_arrived_by(&self, at: Tick) -> bool {
-        self.fate == DeliveryStatus::Delivered && self.ended <= Some(at)
+        self.status == DeliveryStatus::Delivered && self.ended <= Some(at)
     }
 }
 
@@ -91,9 +91,9 @@ fn holds(target: &HoldTarget, message: &Traced) -> bool {
 impl RunFacts {
     /// Returns the times of the faults that these moments have as evidence. Random message loss is a fault from time zero.
     pub fn cited_faults(&self, moments: &[Moment]) -> Vec<Tick> {
-        let time_of_fault = |event: &Event| match event.what {
+        let time_of_fault = |event: &Event| match event.kind {
             EventKind::Step(_) => Some(event.at),
-            EventKind::Lost(message) if self.message(message).fate == DeliveryStatus::Lost => Some(Tick::ZERO),
+            EventKind::Lost(message) if self.message(message).status == DeliveryStatus::Lost => Some(Tick::ZERO),
             _ => None,
         };
         moments.iter().flat_map(|moment| &moment.evidence).filter_map(time_of_fault).collect()
@@ -105,13 +105,13 @@ impl RunFacts {
 
     /// Returns the action of a step's event.
     pub(super) fn action(&self, event: &Event) -> Option<&Action> {
-        let EventKind::Step(step) = event.what else { return None };
-        Some(&self.source.steps()[usize::from(step)].deed)
+        let EventKind::Step(step) = event.kind else { return None };
+        Some(&self.source.steps()[usize::from(step)].action)
     }
 
     /// Returns the events of all faults and repairs, each with its action.
     fn disturbances(&self) -> impl Iterator<Item = (Event, &Action)> {
-        let is_disturbance = |event: &&Event| self.action(event).is_some_and(|it| !matches!(it, Action::Ask(_)));
+        let is_disturbance = |event: &&Event| self.action(event).is_some_and(|it| !matches!(it, Action::Request(_)));
         let find_all = || self.source.events().iter().filter(is_disturbance).copied().collect();
         self.disturbances.get_or_init(find_all).iter().filter_map(|event| Some((*event, self.action(event)?)))
     }
@@ -163,8 +163,8 @@ impl RunFacts {
     /// Returns what had become of a message by `at`, with the faults that stopped or delayed it.
     pub(super) fn fate_of(&self, message: &Traced, at: Tick) -> Evidence {
         let event = message.event_by(at);
-        let faults = match (event.what, message.fate, message.to) {
-            (EventKind::Lost(_), DeliveryStatus::Cut, _) => self.cuts_of(message.from, message.to, event.at),
+        let faults = match (event.kind, message.status, message.to) {
+            (EventKind::Lost(_), DeliveryStatus::Partitioned, _) => self.cuts_of(message.from, message.to, event.at),
             (EventKind::Lost(_), DeliveryStatus::Down, Endpoint::Replica(receiver)) => {
                 self.crash_of(receiver, event.at)
             }

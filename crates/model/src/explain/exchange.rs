@@ -94,14 +94,14 @@ impl RunFacts {
 
     /// Follows a request's messages until it is answered, or until its client gives up.
     pub(super) fn exchange(&self, operation: &Operation) -> Exchange {
-        let mut exchange = Exchange::new(self.source.rules(operation), !operation.action.is_write());
+        let mut exchange = Exchange::new(self.source.rules(operation), !operation.command.is_write());
         for event in self.events_between(operation.invoked, operation.returned.unwrap_or(Tick(u64::MAX))) {
-            if event.what == EventKind::Returned(operation.id) || exchange.answer.is_some() {
+            if event.kind == EventKind::Returned(operation.id) || exchange.answer.is_some() {
                 break;
             }
-            let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { continue };
+            let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.kind else { continue };
             let Some(role) = self.source.role(message, operation) else { continue };
-            match event.what {
+            match event.kind {
                 EventKind::Sent(_) => exchange.on_sent(role, self.message(message)),
                 _ => exchange.on_delivered(role, self.message(message), event.at),
             }

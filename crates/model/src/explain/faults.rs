@@ -6,11 +6,11 @@ use crate::tick::Tick;
 /// Returns whether an action disturbs the system, rather than repairs it or asks it for something.
 pub fn is_fault(action: &Action) -> bool {
     match action {
-        Action::Crash(_) | Action::Partition(_) | Action::Stand(_) => true,
+        Action::Crash(_) | Action::Partition(_) | Action::ElectionTimeout(_) => true,
         Action::Hold(_) | Action::Drop(_) | Action::Duplicate(_) => true,
         Action::Slow(_, by) => *by > Tick::ZERO,
         Action::Skew(_, by) => *by != 0,
-        Action::Restart(_) | Action::Heal(_) | Action::Release(_) | Action::Ask(_) => false,
+        Action::Restart(_) | Action::Heal(_) | Action::Release(_) | Action::Request(_) => false,
     }
 }
 
@@ -25,7 +25,7 @@ pub fn without_fault(steps: &[Step], index: usize) -> Vec<Step> {
 
     let is_shared = rest.iter().any(|other| first_repair(&rest, other) == Some(repair));
     // Healing some links may also end a part of a larger partition.
-    let is_partition = |step: &Step| matches!(step.deed, Action::Partition(_));
+    let is_partition = |step: &Step| matches!(step.action, Action::Partition(_));
     let may_heal_another = is_partition(&fault) && rest.iter().any(|step| is_partition(step) && step.at <= fault.at);
     if !is_shared && !may_heal_another {
         rest.remove(repair);
@@ -36,7 +36,7 @@ pub fn without_fault(steps: &[Step], index: usize) -> Vec<Step> {
 /// Returns the index of the earliest step that ends `fault`.
 fn first_repair(steps: &[Step], fault: &Step) -> Option<usize> {
     let later = steps.iter().enumerate().filter(|(_, step)| step.at >= fault.at);
-    let repairing = later.filter(|(_, step)| repairs(&step.deed, &fault.deed));
+    let repairing = later.filter(|(_, step)| repairs(&step.action, &fault.action));
     repairing.min_by_key(|(_, step)| step.at).map(|(index, _)| index)
 }
 

@@ -62,14 +62,14 @@ impl RunFacts {
     pub(super) fn deposal(&self, operation: &Operation) -> Option<[Moment; 2]> {
         let events = self.source.events();
         let events = &events[..events.partition_point(|event| Some(event.at) <= operation.returned)];
-        let index = events.iter().rposition(|event| matches!(event.what, EventKind::Follows { .. }))?;
+        let index = events.iter().rposition(|event| matches!(event.kind, EventKind::Follows { .. }))?;
         let (before, after) = events.split_at(index);
-        let Event { at, what: EventKind::Follows { replica: leader } } = after[0] else { return None };
+        let Event { at, kind: EventKind::Follows { replica: leader } } = after[0] else { return None };
 
         let news =
             self.last_delivery(before).filter(|it| it.to == Endpoint::Replica(leader) && it.ended == Some(at))?;
         let term = self.source.term(news.id)?.number;
-        let is_successor = |event: &Event| match event.what {
+        let is_successor = |event: &Event| match event.kind {
             EventKind::Leads { term: own, .. } => own >= term && event.at <= operation.invoked.max(at),
             _ => false,
         };
@@ -85,7 +85,7 @@ impl RunFacts {
     }
 
     fn last_delivery(&self, events: &[Event]) -> Option<Traced> {
-        events.iter().rev().find_map(|event| match event.what {
+        events.iter().rev().find_map(|event| match event.kind {
             EventKind::Delivered(message) => Some(self.message(message)),
             _ => None,
         })
@@ -93,7 +93,7 @@ impl RunFacts {
 
     fn first_vote_request(&self, events: &[Event], term: u16) -> Option<Traced> {
         let is_request = |message| self.source.term(message).is_some_and(|it| it.is_candidacy && it.number == term);
-        events.iter().find_map(|event| match event.what {
+        events.iter().find_map(|event| match event.kind {
             EventKind::Sent(message) if is_request(message) => Some(self.message(message)),
             _ => None,
         })

@@ -9,7 +9,7 @@ use crate::ids::OpId;
 use crate::protocol::StoredValue;
 use crate::protocols::multi_leader;
 use crate::tick::Tick;
-use crate::world::{Run, Setup, TIME_MAX, World};
+use crate::world::{Run, Setup, Simulator, TIME_MAX};
 
 /// The loss of an acknowledged write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -121,7 +121,7 @@ impl RunFacts {
         }
         let Some(last) = elections.iter().max_by_key(|election| election.rank) else { return Vec::new() };
 
-        let acknowledged = self.operations().iter().filter(|write| write.action.is_write() && write.outcome.is_done());
+        let acknowledged = self.operations().iter().filter(|write| write.command.is_write() && write.outcome.is_done());
         acknowledged.filter(|write| last.lacks(write)).filter_map(|write| self.lost_in_election(write)).collect()
     }
 
@@ -153,7 +153,7 @@ impl RunFacts {
         }
         let acknowledged = write.returned?;
         let (server, _) = self.exchange(write).coordinator?;
-        let last_copy = LastCopy { server, at: loss.at, has_crashed: false, replaced_by: Some(loss.kept) };
+        let last_copy = LastCopy { server, at: loss.at, has_crashed: false, replaced_by: Some(loss.winner) };
         Some(Loss { write: write.id, at: loss.at.max(acknowledged), election: None, last_copy: Some(last_copy) })
     }
 }
@@ -169,11 +169,11 @@ pub(super) fn vanished<P: Explainable>(protocol: &P, setup: &Setup, run: &Run<P>
         return Vec::new();
     }
     let past = CausalPast::new(&write_order, &origins);
-    let seen_by = |operation: &Operation| if operation.action.is_write() { past.seen(operation) } else { Vec::new() };
+    let seen_by = |operation: &Operation| if operation.command.is_write() { past.seen(operation) } else { Vec::new() };
     let seen: Vec<Vec<OpId>> = run.trace.operations.iter().map(seen_by).collect();
     let lost = verdict.violations.iter().map(|violation| &run.trace.operations[violation.operations[0].0 as usize]);
     let mut copies: Vec<Copies> = lost.map(|write| Copies::new(write, &seen)).collect();
-    World::new(protocol, setup).advance_watched(TIME_MAX, &mut |snapshot| {
+    Simulator::new(protocol, setup).advance_watched(TIME_MAX, &mut |snapshot| {
         let mut served = protocol.holdings(snapshot.state);
         served.retain(|value| !value.is_hint);
         copies.iter_mut().for_each(|copies| copies.observe(snapshot.at, snapshot.replica, snapshot.is_up, &served));

@@ -255,8 +255,8 @@ impl RunFacts {
         let evidence = self.fate_of(message, at);
 
         let event = message.event_by(at);
-        let reason = match (event.what, message.fate) {
-            (EventKind::Lost(_), DeliveryStatus::Cut) => self.cut(operation, other, event.at),
+        let reason = match (event.kind, message.status) {
+            (EventKind::Lost(_), DeliveryStatus::Partitioned) => self.cut(operation, other, event.at),
             (EventKind::Lost(_), DeliveryStatus::Down) => Reason::Down,
             (EventKind::Lost(_), _) => Reason::Lost,
             _ => return self.miss(replica, Reason::Late, at, evidence).with_peer(peer),

@@ -28,8 +28,8 @@ impl Explainable for Leaderless {
             Message::Fetch { task, .. } => (task, Role::Request { position: 0 }),
             Message::Fetched { task, .. } => (task, Role::Reply { position: 0, owner: None }),
             // A read's write-back does not decide its value.
-            _ if operation.action == Command::Read => return None,
-            Message::Store { task, .. } | Message::Keep { task, .. } => (task, Role::Request { position: 1 }),
+            _ if operation.command == Command::Read => return None,
+            Message::Store { task, .. } | Message::StoreHint { task, .. } => (task, Role::Request { position: 1 }),
             Message::Stored { task, .. } => (task, Role::Reply { position: 1, owner: None }),
             Message::Kept { task, owner, .. } => (task, Role::Reply { position: 1, owner: Some(owner) }),
             _ => return None,
@@ -54,7 +54,7 @@ impl Explainable for Leaderless {
 }
 
 fn counted_rules(protocol: &Leaderless, operation: &Operation) -> Rules {
-    let size = if operation.action.is_write() { protocol.w } else { protocol.r };
+    let size = if operation.command.is_write() { protocol.w } else { protocol.r };
     let mut rules = Rules::new(Needs::Replicas(size), protocol.n);
     rules.servers = (1 << (protocol.n + protocol.spares)) - 1;
     rules.quorum = Some(Quorum::from_count(size.into(), rules.servers));
@@ -65,7 +65,7 @@ impl Explainable for leaderless::WithOptions {
     fn rules(&self, operation: &Operation) -> Rules {
         let mut rules = counted_rules(&self.inner, operation);
         if let (Some(quorums), Needs::Replicas(size)) = (&self.options.quorums, rules.needs) {
-            let quorum = if operation.action.is_write() { &quorums.write } else { &quorums.read };
+            let quorum = if operation.command.is_write() { &quorums.write } else { &quorums.read };
             rules.needs = if quorum.votes_of(0).is_some() { Needs::Votes(size) } else { Needs::Sets };
             rules.quorum = Some(quorum.clone());
         }
@@ -155,7 +155,7 @@ where
     fn rules(&self, operation: &Operation) -> Rules {
         let settings = self.inner.settings();
         let needs = match self.options.in_sync {
-            _ if !operation.action.is_write() => Needs::OwnCopy,
+            _ if !operation.command.is_write() => Needs::OwnCopy,
             Some(rules) if rules.acks == ProducerAcks::All => Needs::InSync(rules.min_replicas),
             None if settings.acks > 0 => Needs::Followers(settings.acks),
             _ => Needs::OwnCopy,
@@ -234,10 +234,10 @@ impl Explainable for RaftWithLogs {
 
     fn rules(&self, operation: &Operation) -> Rules {
         let has_rule = |rule| self.raft.rules.has(rule);
-        let is_early = operation.action.is_write() && !has_rule(SafetyRule::CommitFirst);
+        let is_early = operation.command.is_write() && !has_rule(SafetyRule::CommitFirst);
         let is_alone = is_early || self.raft.quorum_size() == 1;
         let mut rules = Rules::new(if is_alone { Needs::OwnCopy } else { Needs::Majority }, self.raft.n);
-        rules.erases_logs = !has_rule(SafetyRule::KeepLog);
+        rules.erases_logs = !has_rule(SafetyRule::PersistLog);
         rules
     }
 
@@ -245,29 +245,29 @@ impl Explainable for RaftWithLogs {
         use raft::Message;
         match message {
             Message::Forward(request) => (request.op == operation.id).then_some(Role::Forward),
-            Message::Append { before, entries, .. } => {
+            Message::AppendEntries { before, entries, .. } => {
                 let nth = entries.iter().position(|entry| entry.op == operation.id)?;
                 Some(Role::Request { position: before.index + 1 + nth as u32 })
             }
-            Message::Appended { reply: AppendResult::Refused, .. } => None,
-            Message::Appended { upto, .. } => Some(Role::Reply { position: *upto, owner: None }),
+            Message::AppendEntriesReply { reply: AppendResult::Refused, .. } => None,
+            Message::AppendEntriesReply { upto, .. } => Some(Role::Reply { position: *upto, owner: None }),
             _ => None,
         }
     }
 
     fn carries(message: &raft::Message, write: OpId) -> bool {
-        matches!(message, raft::Message::Append { entries, .. } if entries.iter().any(|entry| entry.op == write))
+        matches!(message, raft::Message::AppendEntries { entries, .. } if entries.iter().any(|entry| entry.op == write))
     }
 
     fn term(message: &raft::Message) -> Option<Term> {
         use raft::Message;
         match *message {
-            Message::Ask { term, .. } => Some(Term { number: term, is_candidacy: true }),
-            Message::Sure { term, .. }
-            | Message::Vote { term, .. }
-            | Message::Append { term, .. }
-            | Message::Appended { term, .. } => Some(Term { number: term, is_candidacy: false }),
-            Message::Forward(_) | Message::Would { .. } => None,
+            Message::RequestVote { term, .. } => Some(Term { number: term, is_candidacy: true }),
+            Message::PreVoteReply { term, .. }
+            | Message::RequestVoteReply { term, .. }
+            | Message::AppendEntries { term, .. }
+            | Message::AppendEntriesReply { term, .. } => Some(Term { number: term, is_candidacy: false }),
+            Message::Forward(_) | Message::PreVote { .. } => None,
         }
     }
 

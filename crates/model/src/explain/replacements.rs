@@ -79,7 +79,7 @@ impl RunFacts {
 
     /// Returns the deliveries to a replica at one time.
     fn arrival_at(&self, replica: u8, at: Tick) -> Evidence {
-        let is_arrival = |event: &&Event| match event.what {
+        let is_arrival = |event: &&Event| match event.kind {
             EventKind::Delivered(message) => self.message(message).to.replica() == Some(replica),
             _ => false,
         };
@@ -132,7 +132,7 @@ impl RunFacts {
     /// Explains how an addition, a withdrawal or an increment replaced a write without containing it.
     fn by_update(&self, winner: OpId) -> Option<Replacement> {
         let update = self.operation(winner);
-        if matches!(update.action, Command::Write(_)) || !update.outcome.is_done() {
+        if matches!(update.command, Command::Write(_)) || !update.outcome.is_done() {
             return None;
         }
         let seen = update.outcome.seen();

@@ -23,7 +23,7 @@ impl RunFacts {
             return Some(self.failure(operation, at));
         }
 
-        let is_saved = operation.action.is_write() && operation.outcome.is_done() && lacks.is_none();
+        let is_saved = operation.command.is_write() && operation.outcome.is_done() && lacks.is_none();
         let exchange = if is_saved { self.exchange(operation) } else { self.read_exchange(operation) };
         let replies = self.replies(operation, &exchange);
         let fact = if is_saved {
@@ -47,13 +47,13 @@ impl RunFacts {
         if !has_own_round {
             return self.exchange(operation);
         }
-        self.exchange(&Operation { action: Command::Read, ..operation.clone() })
+        self.exchange(&Operation { command: Command::Read, ..operation.clone() })
     }
 
     /// Follows the round in which a request failed.
     fn failed_exchange(&self, operation: &Operation) -> Exchange {
         let whole = self.exchange(operation);
-        let is_update = !matches!(operation.action, Command::Read | Command::Write(_));
+        let is_update = !matches!(operation.command, Command::Read | Command::Write(_));
         if !is_update || whole.rules.quorum.is_none() || whole.has_second_round() {
             return whole;
         }
@@ -108,7 +108,7 @@ impl RunFacts {
     /// Returns the arrival of each reply that counted, and the result itself.
     fn evidence_of_result(&self, operation: &Operation, exchange: &Exchange, at: Tick) -> Evidence {
         let arrivals = self.counted(exchange).into_iter().map(|reply| Evidence::of(reply.message.event_by(at)));
-        arrivals.fold(Evidence::of(Event { at, what: EventKind::Returned(operation.id) }), Evidence::and)
+        arrivals.fold(Evidence::of(Event { at, kind: EventKind::Returned(operation.id) }), Evidence::and)
     }
 
     /// Returns whether one of several replicas that replied to a read had not received the write that the read returned.

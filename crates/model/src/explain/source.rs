@@ -167,7 +167,7 @@ pub(super) struct TypedSource<P: Protocol> {
 
 impl<P: Protocol> TypedSource<P> {
     fn payload(&self, message: MessageId) -> &Payload<P::Message> {
-        match &self.trace.parcels[message.0 as usize] {
+        match &self.trace.payloads[message.0 as usize] {
             Payload::Copy(original) => self.payload(*original),
             payload => payload,
         }
@@ -180,7 +180,7 @@ impl<P: Explainable> Source for TypedSource<P> {
     }
 
     fn records(&self) -> &[MessageRecord] {
-        &self.trace.journeys
+        &self.trace.messages
     }
 
     fn operations(&self) -> &[Operation] {

@@ -54,7 +54,7 @@ pub enum Verdict {
     /// It never occurs.
     Held,
     /// It occurs in this many other timings, of which `first` is the first.
-    Luck { recurs: u8, first: u8 },
+    TimingDependent { recurs: u8, first: u8 },
     /// It occurs in the rerun.
     NotEnough,
 }
@@ -66,8 +66,8 @@ impl Verdict {
             return Verdict::NotEnough;
         }
         match self {
-            Verdict::Luck { recurs, first } => Verdict::Luck { recurs: recurs + 1, first },
-            _ => Verdict::Luck { recurs: 1, first: timing },
+            Verdict::TimingDependent { recurs, first } => Verdict::TimingDependent { recurs: recurs + 1, first },
+            _ => Verdict::TimingDependent { recurs: 1, first: timing },
         }
     }
 
@@ -76,7 +76,7 @@ impl Verdict {
         match self {
             Verdict::Guaranteed => "guaranteed",
             Verdict::Held => "held",
-            Verdict::Luck { .. } => "luck",
+            Verdict::TimingDependent { .. } => "luck",
             Verdict::NotEnough => "not_enough",
         }
     }
@@ -88,7 +88,7 @@ impl Verdict {
 
     /// Returns the timing that shows the verdict.
     pub fn timing(self) -> u8 {
-        if let Verdict::Luck { first, .. } = self { first } else { 0 }
+        if let Verdict::TimingDependent { first, .. } = self { first } else { 0 }
     }
 }
 

@@ -9,44 +9,66 @@ use crate::placement::ring::node_label;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at_s: u32,
-    #[doc(alias = "kind")]
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kind of an event; `n` is the number of pods affected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    #[doc(alias = "incident")]
-    Trouble { trouble: Incident, version: Version, node: u8, times: u8 },
+    Incident {
+        incident: Incident,
+        version: Version,
+        node: u8,
+        times: u8,
+    },
     /// The database has recovered.
-    #[doc(alias = "database_recovered")]
-    DatabaseWell,
+    DatabaseRecovered,
     /// A node is marked not ready.
-    #[doc(alias = "not_ready")]
-    Noticed { node: u8 },
+    NotReady {
+        node: u8,
+    },
     /// The pods of a not-ready node are evicted.
-    #[doc(alias = "evicted")]
-    Deleted { node: u8, n: u8 },
-    /// The autoscaler scales up. `busy_percent` is the CPU utilisation, in percent of the request.
-    Scaled { from: u8, to: u8, busy_percent: u16 },
+    Evicted {
+        node: u8,
+        n: u8,
+    },
+    /// The autoscaler scales up. `utilisation_percent` is the CPU utilisation, in percent of the request.
+    Scaled {
+        from: u8,
+        to: u8,
+        utilisation_percent: u16,
+    },
     /// Pods are created.
-    #[doc(alias = "created")]
-    Made { n: u8 },
+    Created {
+        n: u8,
+    },
     /// Pods have finished starting.
-    Started { n: u8 },
+    Started {
+        n: u8,
+    },
     /// The rolling update deletes pods with the old version.
-    Replaced { n: u8 },
+    Replaced {
+        n: u8,
+    },
     /// The rolling update is complete.
     Updated,
     /// The rolling update has exceeded its progress deadline.
-    Stuck { n: u8 },
+    Stuck {
+        n: u8,
+    },
     /// Containers are killed because their liveness probes failed.
-    Killed { n: u8 },
+    Killed {
+        n: u8,
+    },
     /// Containers crash.
-    Crashed { n: u8 },
+    Crashed {
+        n: u8,
+    },
     /// Containers will be restarted after a backoff of `pause_s` seconds, which may be 0.
-    #[doc(alias = "backoff")]
-    Pausing { n: u8, pause_s: u16 },
+    Backoff {
+        n: u8,
+        pause_s: u16,
+    },
 }
 
 /// Formats a pod count, such as "3 new pods".
@@ -58,8 +80,8 @@ fn pods(n: u8, kind: &str) -> String {
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            EventKind::Trouble { trouble: incident, version, node, times } => match (incident, version) {
-                (Incident::Silent, _) => write!(f, "node {} falls silent", node_label(node.into())),
+            EventKind::Incident { incident, version, node, times } => match (incident, version) {
+                (Incident::NodeFailure, _) => write!(f, "node {} falls silent", node_label(node.into())),
                 (Incident::Load, _) => write!(f, "{times} times as many requests come"),
                 (Incident::Update, Version::Good) => write!(f, "a new version is rolled out"),
                 (Incident::Update, Version::Slow) => {
@@ -69,17 +91,20 @@ impl fmt::Display for EventKind {
                 (Incident::Database, _) => write!(f, "the database is slow"),
                 (Incident::Bug, _) => write!(f, "a bug crashes every pod"),
             },
-            EventKind::DatabaseWell => write!(f, "the database is quick again"),
-            EventKind::Noticed { node } => {
+            EventKind::DatabaseRecovered => write!(f, "the database is quick again"),
+            EventKind::NotReady { node } => {
                 write!(f, "node {} is “not ready”, and gets no more requests", node_label(node.into()))
             }
-            EventKind::Deleted { node, n } => {
+            EventKind::Evicted { node, n } => {
                 write!(f, "{} on node {} can be replaced now", pods(n, ""), node_label(node.into()))
             }
-            EventKind::Scaled { from, to, busy_percent } => {
-                write!(f, "the autoscaler wants {to} pods instead of {from}, because they are {busy_percent} % busy")
+            EventKind::Scaled { from, to, utilisation_percent } => {
+                write!(
+                    f,
+                    "the autoscaler wants {to} pods instead of {from}, because they are {utilisation_percent} % busy"
+                )
             }
-            EventKind::Made { n } => write!(f, "Kubernetes makes {}", pods(n, "new ")),
+            EventKind::Created { n } => write!(f, "Kubernetes makes {}", pods(n, "new ")),
             EventKind::Started { n } => write!(f, "{} can answer", pods(n, "more ")),
             EventKind::Replaced { n } => write!(f, "Kubernetes deletes {}", pods(n, "old ")),
             EventKind::Updated => write!(f, "every pod has the new version"),
@@ -93,8 +118,8 @@ impl fmt::Display for EventKind {
             }
             EventKind::Killed { n } => write!(f, "the liveness probe of {} has failed too often", pods(n, "")),
             EventKind::Crashed { n } => write!(f, "{} crashed", pods(n, "")),
-            EventKind::Pausing { n, pause_s: 0 } => write!(f, "Kubernetes restarts {} at once", pods(n, "")),
-            EventKind::Pausing { n, pause_s } => {
+            EventKind::Backoff { n, pause_s: 0 } => write!(f, "Kubernetes restarts {} at once", pods(n, "")),
+            EventKind::Backoff { n, pause_s } => {
                 write!(f, "Kubernetes waits {pause_s} s before it restarts {}", pods(n, ""))
             }
         }
@@ -103,6 +128,6 @@ impl fmt::Display for EventKind {
 
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} s: {}", self.at_s, self.what)
+        write!(f, "{} s: {}", self.at_s, self.kind)
     }
 }

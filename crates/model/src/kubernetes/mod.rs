@@ -67,8 +67,7 @@ pub const DEADLINE_S: u32 = 600;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Incident {
     /// The last node becomes permanently unreachable.
-    #[doc(alias = "node_failure")]
-    Silent,
+    NodeFailure,
     /// The request rate grows by a factor of `load_times`.
     Load,
     /// A new version is rolled out.
@@ -103,8 +102,7 @@ pub struct Settings {
     /// Container start-up time, in seconds; 1 to 300.
     pub start_s: u16,
     /// The incident to simulate.
-    #[doc(alias = "incident")]
-    pub trouble: Incident,
+    pub incident: Incident,
     /// Load factor of [`Incident::Load`]; 2 to 10.
     pub load_times: u8,
     pub version: Version,
@@ -116,8 +114,7 @@ pub struct Settings {
     pub toleration_s: u16,
     /// Timer phase: how many seconds earlier than the worst case the node failure is detected. It depends on the node's
     /// last lease renewal and the controller's next check; at most [`LEASE_S`] + [`NODE_MONITOR_S`].
-    #[doc(alias = "phase")]
-    pub luck_s: u8,
+    pub phase_s: u8,
     /// Whether a readiness probe keeps requests away from a pod until it has started.
     pub has_readiness: bool,
     /// Whether the liveness probe queries the database.
@@ -144,13 +141,13 @@ impl Settings {
         busy_permille: 600,
         limit: 1,
         start_s: 30,
-        trouble: Incident::Silent,
+        incident: Incident::NodeFailure,
         load_times: 10,
         version: Version::Good,
         slow_s: 300,
         grace_s: 50,
         toleration_s: 300,
-        luck_s: 0,
+        phase_s: 0,
         has_readiness: true,
         asks_database: false,
         probe_s: 10,
@@ -163,7 +160,7 @@ impl Settings {
 
     /// Returns the offered load in the given second, in units of work.
     pub fn offered_load(&self, second: u32) -> u32 {
-        let is_more = self.trouble == Incident::Load && second >= INCIDENT_S;
+        let is_more = self.incident == Incident::Load && second >= INCIDENT_S;
         let times = if is_more { self.load_times.into() } else { 1 };
         u32::from(self.n_pods) * u32::from(self.busy_permille) * times
     }
@@ -175,9 +172,8 @@ pub enum PodPhase {
     /// The container is running but cannot serve yet.
     Starting,
     Working,
-    /// CrashLoopBackOff: the container crashed or was killed, and is waiting to be restarted.
-    #[doc(alias = "CrashLoopBackOff")]
-    Paused,
+    /// The container crashed or was killed, and is waiting to be restarted.
+    CrashLoopBackOff,
     /// The pod's node is unreachable.
     Unreachable,
 }
@@ -188,11 +184,9 @@ pub struct PodSnapshot {
     /// Unique within a run.
     pub id: u16,
     pub node: u8,
-    #[doc(alias = "phase")]
-    pub stage: PodPhase,
+    pub phase: PodPhase,
     /// Whether the pod is ready, and so receives requests.
-    #[doc(alias = "is_ready")]
-    pub is_asked: bool,
+    pub is_ready: bool,
     /// Whether the pod runs the new version.
     pub is_new: bool,
     /// Offered load, in percent of the pod's capacity.
@@ -203,8 +197,7 @@ pub struct PodSnapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
     /// Offered load, in units of work.
-    #[doc(alias = "offered_load")]
-    pub asked: u32,
+    pub offered_load: u32,
     /// Work of the requests that failed.
     pub failed: u32,
     /// Desired replica count.
@@ -216,12 +209,12 @@ pub struct Snapshot {
 impl Snapshot {
     /// Returns the number of pods that can serve requests.
     pub fn n_working(&self) -> usize {
-        self.pods.iter().filter(|pod| pod.stage == PodPhase::Working).count()
+        self.pods.iter().filter(|pod| pod.phase == PodPhase::Working).count()
     }
 
     /// Returns the error rate in thousandths.
     pub fn failed_permille(&self) -> u32 {
-        self.failed * 1_000 / self.asked.max(1)
+        self.failed * 1_000 / self.offered_load.max(1)
     }
 
     /// Returns whether exactly the desired pods are working, all on one version.
@@ -236,16 +229,15 @@ impl Snapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KubernetesOutcome {
     /// One snapshot per second.
-    #[doc(alias = "snapshots")]
-    pub moments: Vec<Snapshot>,
+    pub snapshots: Vec<Snapshot>,
     pub events: Vec<Event>,
 }
 
 impl KubernetesOutcome {
     /// Returns the length of a total outage that would fail the same share of requests, in milliseconds.
     pub fn equivalent_downtime_ms(&self) -> u32 {
-        let us = |snapshot: &Snapshot| u64::from(snapshot.failed) * 1_000_000 / u64::from(snapshot.asked.max(1));
-        (self.moments.iter().map(us).sum::<u64>() / 1_000) as u32
+        let us = |snapshot: &Snapshot| u64::from(snapshot.failed) * 1_000_000 / u64::from(snapshot.offered_load.max(1));
+        (self.snapshots.iter().map(us).sum::<u64>() / 1_000) as u32
     }
 
     /// Returns the seconds from the incident to the last failed request: 0 if none failed, `None` if they still fail at
@@ -262,23 +254,23 @@ impl KubernetesOutcome {
 
     /// Returns the seconds from `origin_s` until a condition holds for the rest of the run.
     fn stable_after_s(&self, origin_s: u32, is_good: impl Fn(&Snapshot) -> bool) -> Option<u32> {
-        let n_good = self.moments.iter().rev().take_while(|snapshot| is_good(snapshot)).count();
-        let from_s = (self.moments.len() - n_good) as u32;
+        let n_good = self.snapshots.iter().rev().take_while(|snapshot| is_good(snapshot)).count();
+        let from_s = (self.snapshots.len() - n_good) as u32;
         (n_good > 0).then(|| from_s.saturating_sub(origin_s))
     }
 
     /// Returns the lowest number of working pods in any second.
     pub fn n_working_min(&self) -> usize {
-        self.moments.iter().map(Snapshot::n_working).min().unwrap_or_default()
+        self.snapshots.iter().map(Snapshot::n_working).min().unwrap_or_default()
     }
 
     /// Returns a short hash of all snapshots.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        for snapshot in &self.moments {
-            hash.word(u64::from(snapshot.asked) << 32 | u64::from(snapshot.failed));
+        for snapshot in &self.snapshots {
+            hash.word(u64::from(snapshot.offered_load) << 32 | u64::from(snapshot.failed));
             for pod in &snapshot.pods {
-                let flags = (pod.stage as u64) << 2 | u64::from(pod.is_asked) << 1 | u64::from(pod.is_new);
+                let flags = (pod.phase as u64) << 2 | u64::from(pod.is_ready) << 1 | u64::from(pod.is_new);
                 hash.word(
                     u64::from(pod.id) << 32 | u64::from(pod.load_percent) << 16 | u64::from(pod.node) << 8 | flags,
                 );

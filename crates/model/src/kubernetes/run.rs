@@ -24,8 +24,8 @@ pub fn run(settings: &Settings) -> KubernetesOutcome {
 /// Runs the simulation with an operator's actions, and records the timers and decisions of every second.
 pub fn run_script(settings: &Settings, script: &Script) -> DetailedOutcome {
     // The load follows from the settings alone, so a run without an incident must not name a spike.
-    let incident = if script.has_incident { settings.trouble } else { Incident::Silent };
-    let settings = Settings { trouble: incident, ..*settings };
+    let incident = if script.has_incident { settings.incident } else { Incident::NodeFailure };
+    let settings = Settings { incident, ..*settings };
     let mut cluster = Cluster::new(&settings, script.has_incident);
     let mut actions = Vec::new();
     for second in 0..settings.end_s.into() {
@@ -45,7 +45,7 @@ pub fn run_script(settings: &Settings, script: &Script) -> DetailedOutcome {
     }
     let first_action_s = actions.iter().find(|record| record.has_effect).map(|record| record.at_s);
     let disturbed_s = first_action_s.into_iter().chain(script.has_incident.then_some(INCIDENT_S)).min();
-    let outcome = KubernetesOutcome { moments: cluster.snapshots, events: cluster.events };
+    let outcome = KubernetesOutcome { snapshots: cluster.snapshots, events: cluster.events };
     DetailedOutcome { outcome, details: cluster.details, actions, disturbed_s }
 }
 
@@ -160,7 +160,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn record(&mut self, kind: EventKind) {
-        self.events.push(Event { at_s: self.second, what: kind });
+        self.events.push(Event { at_s: self.second, kind });
     }
 
     /// Records an event about `n` pods, unless `n` is zero.
@@ -171,14 +171,14 @@ impl<'a> Cluster<'a> {
     }
 
     fn is_active(&self, incident: Incident) -> bool {
-        self.has_incident && self.settings.trouble == incident && self.second >= INCIDENT_S
+        self.has_incident && self.settings.incident == incident && self.second >= INCIDENT_S
     }
 
     fn is_database_slow(&self) -> bool {
         self.is_active(Incident::Database) && self.second < INCIDENT_S + u32::from(self.settings.slow_s)
     }
 
-    /// Returns the node that fails in [`Incident::Silent`].
+    /// Returns the node that fails in [`Incident::NodeFailure`].
     fn last_node(&self) -> u8 {
         self.settings.n_nodes - 1
     }
@@ -231,11 +231,11 @@ impl<'a> Cluster<'a> {
 
     /// Starts or ends the incident when it is due.
     fn inject_incident(&mut self) {
-        let Settings { trouble: incident, version, load_times: times, slow_s, .. } = *self.settings;
+        let Settings { incident, version, load_times: times, slow_s, .. } = *self.settings;
         if self.has_incident && self.second == INCIDENT_S {
-            self.record(EventKind::Trouble { trouble: incident, version, node: self.last_node(), times });
+            self.record(EventKind::Incident { incident, version, node: self.last_node(), times });
             self.last_progress_s = (incident == Incident::Update).then_some(self.second);
-            if incident == Incident::Silent {
+            if incident == Incident::NodeFailure {
                 self.power_off(self.last_node());
             }
             if incident == Incident::Bug {
@@ -244,7 +244,7 @@ impl<'a> Cluster<'a> {
             }
         }
         if incident == Incident::Database && self.second == INCIDENT_S + u32::from(slow_s) {
-            self.record(EventKind::DatabaseWell);
+            self.record(EventKind::DatabaseRecovered);
         }
     }
 
@@ -286,7 +286,7 @@ impl<'a> Cluster<'a> {
 
     /// Runs the liveness probes that are due, staggered by pod id.
     fn probe(&mut self) {
-        if !self.settings.asks_database || self.settings.trouble != Incident::Database {
+        if !self.settings.asks_database || self.settings.incident != Incident::Database {
             return;
         }
         let is_slow = self.is_database_slow();
@@ -320,13 +320,13 @@ impl<'a> Cluster<'a> {
         }
 
         for (pause_s, n) in n_by_pause {
-            self.record(EventKind::Pausing { n, pause_s });
+            self.record(EventKind::Backoff { n, pause_s });
         }
     }
 
     /// Returns the seconds from a node's failure until it is marked not ready.
     fn detection_after_s(&self) -> u32 {
-        detection_s(self.settings)[1].saturating_sub(self.settings.luck_s.into())
+        detection_s(self.settings)[1].saturating_sub(self.settings.phase_s.into())
     }
 
     /// Returns the second in which a node's pods are due for eviction; `None` unless their toleration is running.
@@ -360,7 +360,7 @@ impl<'a> Cluster<'a> {
             let Some(failed_s) = self.nodes[at].failed_s else { continue };
             if self.nodes[at].is_ready && self.second >= failed_s + self.detection_after_s() {
                 self.nodes[at].is_ready = false;
-                self.record(EventKind::Noticed { node });
+                self.record(EventKind::NotReady { node });
             }
         }
     }
@@ -384,7 +384,7 @@ impl<'a> Cluster<'a> {
                 self.nodes[at].is_evicted = true;
                 let n = self.n_pods_on(node) as u8;
                 self.pods.retain(|pod| pod.node != node);
-                self.record(EventKind::Deleted { node, n });
+                self.record(EventKind::Evicted { node, n });
             }
         }
     }
@@ -418,24 +418,29 @@ impl<'a> Cluster<'a> {
         let mut nth_ready = 0;
         let mut pods = Vec::with_capacity(self.pods.len());
         for pod in &self.pods {
-            let is_asked = self.is_ready(pod);
+            let is_ready = self.is_ready(pod);
             let mut share = 0;
-            if is_asked {
+            if is_ready {
                 // The first pods take the remainder.
                 share = load / n_ready + u32::from(nth_ready < load % n_ready);
                 nth_ready += 1;
             }
 
-            let stage = self.phase(pod);
+            let phase = self.phase(pod);
             let capacity = self.capacity(pod);
-            if stage == PodPhase::Working {
+            if phase == PodPhase::Working {
                 answered += share.min(capacity);
             }
             let load_percent = (share * 100 / capacity) as u16;
-            pods.push(PodSnapshot { id: pod.id, node: pod.node, stage, is_asked, is_new: pod.is_new, load_percent });
+            pods.push(PodSnapshot { id: pod.id, node: pod.node, phase, is_ready, is_new: pod.is_new, load_percent });
         }
 
-        self.snapshots.push(Snapshot { asked: load, failed: load - answered, n_wanted: self.n_wanted as u8, pods });
+        self.snapshots.push(Snapshot {
+            offered_load: load,
+            failed: load - answered,
+            n_wanted: self.n_wanted as u8,
+            pods,
+        });
     }
 
     fn phase(&self, pod: &Pod) -> PodPhase {
@@ -445,14 +450,14 @@ impl<'a> Cluster<'a> {
         match pod.state {
             ContainerState::Starting(_) => PodPhase::Starting,
             ContainerState::Working(_) => PodPhase::Working,
-            ContainerState::BackingOff(_) => PodPhase::Paused,
+            ContainerState::BackingOff(_) => PodPhase::CrashLoopBackOff,
         }
     }
 
     /// Records the timers behind the latest snapshot. The Deployment controller adds its decisions.
     fn record_details(&mut self) {
         let Some(snapshot) = self.snapshots.last() else { return };
-        let working = snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
+        let working = snapshot.pods.iter().filter(|pod| pod.phase == PodPhase::Working);
         let cpu_sum: u32 = working.map(|pod| self.cpu_percent(pod)).sum();
         self.details.push(Details {
             nodes: self.nodes.iter().map(|node| self.node_status(node)).collect(),
@@ -506,7 +511,7 @@ impl<'a> Cluster<'a> {
         let is_counted =
             |pod: &Pod| matches!(pod.state, ContainerState::Working(since) if since + SCALE_S <= self.second);
         let counted =
-            self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| is_counted(pod) && now.stage == PodPhase::Working);
+            self.pods.iter().zip(&snapshot.pods).filter(|(pod, now)| is_counted(pod) && now.phase == PodPhase::Working);
         let used: Vec<u32> = counted.map(|(_, now)| self.cpu_percent(now)).collect();
         let sum: u32 = used.iter().sum();
         // The autoscaler tolerates 10 % above the target.
@@ -518,8 +523,8 @@ impl<'a> Cluster<'a> {
         let to = sum.div_ceil(target).min(max_replicas);
         if to > from {
             self.n_wanted = to;
-            let busy_percent = (sum / used.len().max(1) as u32) as u16;
-            self.record(EventKind::Scaled { from: from as u8, to: to as u8, busy_percent });
+            let utilisation_percent = (sum / used.len().max(1) as u32) as u16;
+            self.record(EventKind::Scaled { from: from as u8, to: to as u8, utilisation_percent });
         }
     }
 
@@ -610,7 +615,7 @@ impl<'a> Cluster<'a> {
                 n_created += 1;
             }
         }
-        self.record_if_any(n_created, |n| EventKind::Made { n });
+        self.record_if_any(n_created, |n| EventKind::Created { n });
     }
 
     /// Creates a pod on the ready node with the fewest pods. Returns whether there was such a node.

@@ -14,14 +14,14 @@ fn run_actions(settings: &Settings, actions: &[&str]) -> DetailedOutcome {
 }
 
 fn final_pods(result: &DetailedOutcome) -> Vec<(u16, u8)> {
-    let last = result.outcome.moments.last().expect("a snapshot");
+    let last = result.outcome.snapshots.last().expect("a snapshot");
     last.pods.iter().map(|pod| (pod.id, pod.node)).collect()
 }
 
 /// Returns the second and the node of each eviction.
 fn evictions(result: &DetailedOutcome) -> Vec<(u32, u8)> {
-    let eviction = |event: &Event| match event.what {
-        EventKind::Deleted { node, .. } => Some((event.at_s, node)),
+    let eviction = |event: &Event| match event.kind {
+        EventKind::Evicted { node, .. } => Some((event.at_s, node)),
         _ => None,
     };
     result.outcome.events.iter().filter_map(eviction).collect()
@@ -29,16 +29,16 @@ fn evictions(result: &DetailedOutcome) -> Vec<(u32, u8)> {
 
 #[test]
 fn without_an_incident_nothing_happens() {
-    for trouble in [Incident::Silent, Incident::Load, Incident::Update, Incident::Database, Incident::Bug] {
-        let result = run_actions(&Settings { trouble, asks_database: true, ..SIX_PODS }, &[]);
+    for incident in [Incident::NodeFailure, Incident::Load, Incident::Update, Incident::Database, Incident::Bug] {
+        let result = run_actions(&Settings { incident, asks_database: true, ..SIX_PODS }, &[]);
         assert_eq!((result.outcome.events.len(), result.disturbed_s), (0, None));
-        assert!(result.outcome.moments.iter().all(|snapshot| *snapshot == result.outcome.moments[0]));
+        assert!(result.outcome.snapshots.iter().all(|snapshot| *snapshot == result.outcome.snapshots[0]));
     }
 }
 
 #[test]
 fn switching_off_the_last_node_equals_the_built_in_incident() {
-    assert_eq!(run_actions(&SIX_PODS, &["60s off C"]).outcome.moments, run(&SIX_PODS).moments);
+    assert_eq!(run_actions(&SIX_PODS, &["60s off C"]).outcome.snapshots, run(&SIX_PODS).snapshots);
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn any_node_is_replaced_in_the_time_of_the_closed_form() {
 #[test]
 fn a_deleted_pod_is_replaced_in_its_start_up_time() {
     let result = run_actions(&SIX_PODS, &["20s delete 5"]);
-    assert_eq!((result.outcome.moments[20].pods.len(), &result.details[20].created_on), (5, &vec![1]));
+    assert_eq!((result.outcome.snapshots[20].pods.len(), &result.details[20].created_on), (5, &vec![1]));
     assert_eq!(result.details[21].pods[5].started_in_s, Some(29));
     assert_eq!((result.errors_end_after_s(), result.converged_after_s()), (Some(0), Some(30)));
 }
@@ -79,7 +79,7 @@ fn the_timers_of_a_node_end_at_its_events() {
 fn the_toleration_begins_afresh_when_the_first_node_returns() {
     // The toleration of A has run for 20 s when the last node is marked not ready.
     let result = run_actions(&SIX_PODS, &["0s off A", "20s off B", "20s off C", "200s on B"]);
-    assert_eq!(result.outcome.moments[199].pods.len(), 6);
+    assert_eq!(result.outcome.snapshots[199].pods.len(), 6);
     assert_eq!(result.details[200].nodes[0].eviction_in_s, Some(60));
     assert_eq!(evictions(&result), [(260, 0), (260, 2)]);
     assert_eq!(result.details[260].created_on, [1; 4]);

@@ -10,9 +10,9 @@ use super::*;
 const NODE_FAILURE: Settings = Settings { n_pods: 9, ..Settings::DEFAULT };
 /// The load grows from two CPUs to twenty.
 const GROWTH: Settings =
-    Settings { trouble: Incident::Load, n_pods: 3, busy_permille: 667, target_percent: Some(80), ..Settings::DEFAULT };
-const UPDATE: Settings = Settings { trouble: Incident::Update, busy_permille: 850, ..Settings::DEFAULT };
-const BUG: Settings = Settings { trouble: Incident::Bug, end_s: 3_600, ..Settings::DEFAULT };
+    Settings { incident: Incident::Load, n_pods: 3, busy_permille: 667, target_percent: Some(80), ..Settings::DEFAULT };
+const UPDATE: Settings = Settings { incident: Incident::Update, busy_permille: 850, ..Settings::DEFAULT };
+const BUG: Settings = Settings { incident: Incident::Bug, end_s: 3_600, ..Settings::DEFAULT };
 
 fn check(settings: &Settings, expect: Expect) {
     let events: Vec<String> = run(settings).events.iter().map(Event::to_string).collect();
@@ -21,22 +21,22 @@ fn check(settings: &Settings, expect: Expect) {
 
 /// Returns the time of the first matching event, in seconds after the incident.
 fn first(outcome: &KubernetesOutcome, predicate: fn(&EventKind) -> bool) -> Option<u32> {
-    outcome.events.iter().find(|event| predicate(&event.what)).map(|event| event.at_s - INCIDENT_S)
+    outcome.events.iter().find(|event| predicate(&event.kind)).map(|event| event.at_s - INCIDENT_S)
 }
 
 #[test]
 fn no_pod_is_evicted_from_the_only_node() {
     let outcome = run(&Settings { n_nodes: 1, ..NODE_FAILURE });
-    assert!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })).is_some());
-    assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), None);
+    assert!(first(&outcome, |kind| matches!(kind, EventKind::NotReady { .. })).is_some());
+    assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Evicted { .. })), None);
 }
 
 #[test]
 fn failed_node_is_detected_in_40_to_55_s_and_evicted_300_s_later() {
     for (phase_s, detected_s, evicted_s) in [(0, 55, 355), (15, 40, 340)] {
-        let outcome = run(&Settings { luck_s: phase_s, ..NODE_FAILURE });
-        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. })), Some(detected_s));
-        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Deleted { .. })), Some(evicted_s));
+        let outcome = run(&Settings { phase_s, ..NODE_FAILURE });
+        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::NotReady { .. })), Some(detected_s));
+        assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Evicted { .. })), Some(evicted_s));
         assert_eq!(outcome.errors_end_after_s(), Some(detected_s), "a third of the requests fail until then");
         assert_eq!(outcome.converged_after_s(), Some(evicted_s + 30));
         assert_eq!(outcome.equivalent_downtime_ms() / 100, detected_s * 10 / 3);
@@ -56,7 +56,7 @@ fn failed_node_is_detected_in_40_to_55_s_and_evicted_300_s_later() {
 fn two_busy_nodes_are_overloaded_until_pods_are_replaced() {
     let outcome = run(&Settings { busy_permille: 800, ..NODE_FAILURE });
     assert_eq!(outcome.errors_end_after_s(), Some(385));
-    let at = |second: u32| &outcome.moments[(INCIDENT_S + second) as usize];
+    let at = |second: u32| &outcome.snapshots[(INCIDENT_S + second) as usize];
     assert_eq!([at(54), at(55), at(384)].map(Snapshot::failed_permille), [333, 166, 166]);
     assert_eq!(at(55).pods[0].load_percent, 120);
 }
@@ -64,7 +64,7 @@ fn two_busy_nodes_are_overloaded_until_pods_are_replaced() {
 #[test]
 fn tenfold_load_takes_345_s_to_scale_and_less_with_headroom() {
     let outcome = run(&GROWTH);
-    let replica_counts = outcome.events.iter().filter_map(|event| match event.what {
+    let replica_counts = outcome.events.iter().filter_map(|event| match event.kind {
         EventKind::Scaled { to, .. } => Some(to),
         _ => None,
     });
@@ -99,7 +99,7 @@ fn an_update_leaves_at_least_3_of_3_3_of_4_and_8_of_10_pods() {
         122 s: every pod has the new version"#]],
     );
     let outcome = run(&UPDATE);
-    assert_eq!(outcome.moments[INCIDENT_S as usize + 2].pods[0].load_percent, 106);
+    assert_eq!(outcome.snapshots[INCIDENT_S as usize + 2].pods[0].load_percent, 106);
     assert!(
         outcome.equivalent_downtime_ms() > 0
             && run(&Settings { busy_permille: 800, ..UPDATE }).equivalent_downtime_ms() == 0
@@ -109,14 +109,14 @@ fn an_update_leaves_at_least_3_of_3_3_of_4_and_8_of_10_pods() {
 #[test]
 fn update_without_a_readiness_probe_causes_an_outage() {
     let outcome = run(&Settings { has_readiness: false, busy_permille: 600, ..UPDATE });
-    assert_eq!((outcome.n_working_min(), outcome.moments[INCIDENT_S as usize + 20].failed_permille()), (0, 1_000));
+    assert_eq!((outcome.n_working_min(), outcome.snapshots[INCIDENT_S as usize + 20].failed_permille()), (0, 1_000));
     assert_eq!(run(&Settings { busy_permille: 600, ..UPDATE }).equivalent_downtime_ms(), 0);
 }
 
 #[test]
 fn broken_version_stalls_at_eight_old_and_five_new_pods() {
     let outcome = run(&Settings { version: Version::Broken, ..UPDATE });
-    let last = outcome.moments.last().expect("a snapshot");
+    let last = outcome.snapshots.last().expect("a snapshot");
     let n_new = last.pods.iter().filter(|pod| pod.is_new).count();
     assert_eq!((last.pods.len() - n_new, n_new, outcome.converged_after_s()), (8, 5, None));
     assert_eq!(first(&outcome, |kind| matches!(kind, EventKind::Stuck { .. })), Some(601));
@@ -126,7 +126,7 @@ fn broken_version_stalls_at_eight_old_and_five_new_pods() {
 fn slow_version_is_still_rolled_out() {
     let outcome = run(&Settings { version: Version::Slow, busy_permille: 600, ..UPDATE });
     assert_eq!(
-        (outcome.errors_end_after_s(), outcome.moments.last().map(Snapshot::failed_permille)),
+        (outcome.errors_end_after_s(), outcome.snapshots.last().map(Snapshot::failed_permille)),
         (None, Some(166))
     );
     assert!(outcome.converged_after_s().is_some());
@@ -135,8 +135,8 @@ fn slow_version_is_still_rolled_out() {
 #[test]
 fn crash_loop_backs_off_from_10_to_300_s() {
     let outcome = run(&BUG);
-    let backoffs = outcome.events.iter().filter_map(|event| match event.what {
-        EventKind::Pausing { pause_s, n: 10 } => Some(pause_s),
+    let backoffs = outcome.events.iter().filter_map(|event| match event.kind {
+        EventKind::Backoff { pause_s, n: 10 } => Some(pause_s),
         _ => None,
     });
     let backoffs: Vec<u16> = backoffs.collect();
@@ -146,7 +146,7 @@ fn crash_loop_backs_off_from_10_to_300_s() {
 
 #[test]
 fn liveness_probe_on_the_database_restarts_healthy_pods() {
-    let slow = Settings { trouble: Incident::Database, ..Settings::DEFAULT };
+    let slow = Settings { incident: Incident::Database, ..Settings::DEFAULT };
     assert_eq!(run(&slow).equivalent_downtime_ms(), 0);
     let outcome = run(&Settings { asks_database: true, ..slow });
     let killed = first(&outcome, |kind| matches!(kind, EventKind::Killed { .. }));
@@ -165,7 +165,7 @@ fn update_starts_even_if_both_limits_are_zero() {
 
 fn any_settings() -> impl Strategy<Value = Settings> {
     let incident = prop_oneof![
-        Just(Incident::Silent),
+        Just(Incident::NodeFailure),
         Just(Incident::Load),
         Just(Incident::Update),
         Just(Incident::Database),
@@ -187,13 +187,13 @@ fn any_settings() -> impl Strategy<Value = Settings> {
             busy_permille,
             limit,
             start_s,
-            trouble: incident,
+            incident,
             load_times,
             version,
             slow_s,
             grace_s,
             toleration_s,
-            luck_s: phase_s,
+            phase_s,
             has_readiness,
             asks_database,
             probe_s,
@@ -214,10 +214,10 @@ fn one_second_start_needs_no_readiness_probe() {
         busy_permille: 10,
         limit: 1,
         start_s: 1,
-        trouble: Incident::Silent,
+        incident: Incident::NodeFailure,
         grace_s: 20,
         toleration_s: 8,
-        luck_s: 7,
+        phase_s: 7,
         has_readiness: false,
         target_percent: None,
         end_s: 1_800,
@@ -233,19 +233,19 @@ proptest! {
     fn no_failures_before_the_incident_and_never_more_than_the_load(settings in any_settings()) {
         // Without a readiness probe, pods that the autoscaler adds before the incident would fail requests.
         let outcome = run(&Settings { has_readiness: true, ..settings });
-        prop_assert_eq!(outcome.moments.len(), usize::from(settings.end_s));
-        for (second, snapshot) in outcome.moments.iter().enumerate() {
-            prop_assert!(snapshot.failed <= snapshot.asked);
+        prop_assert_eq!(outcome.snapshots.len(), usize::from(settings.end_s));
+        for (second, snapshot) in outcome.snapshots.iter().enumerate() {
+            prop_assert!(snapshot.failed <= snapshot.offered_load);
             prop_assert!(second >= INCIDENT_S as usize || snapshot.failed == 0);
         }
     }
 
     #[test]
     fn closed_forms_hold_for_a_node_failure(settings in any_settings()) {
-        let settings = Settings { trouble: Incident::Silent, target_percent: None, end_s: 1_800, ..settings };
+        let settings = Settings { incident: Incident::NodeFailure, target_percent: None, end_s: 1_800, ..settings };
         prop_assume!(settings.n_nodes > 1 && settings.n_pods >= settings.n_nodes);
         let outcome = run(&settings);
-        let detected = first(&outcome, |kind| matches!(kind, EventKind::Noticed { .. }));
+        let detected = first(&outcome, |kind| matches!(kind, EventKind::NotReady { .. }));
         let [min, max] = detection_s(&settings);
         prop_assert!(detected.is_some_and(|detected| (min..=max).contains(&detected)));
         let [min, max] = recovery_s(&settings);
@@ -256,13 +256,13 @@ proptest! {
 
     #[test]
     fn without_an_autoscaler_the_headroom_decides(settings in any_settings()) {
-        let settings = Settings { trouble: Incident::Load, target_percent: None, has_readiness: true, ..settings };
+        let settings = Settings { incident: Incident::Load, target_percent: None, has_readiness: true, ..settings };
         prop_assert_eq!(scale_up_s(&settings) == Some(0), run(&settings).errors_end_after_s() == Some(0));
     }
 
     #[test]
     fn closed_form_predicts_the_scale_up_time(settings in any_settings()) {
-        let settings = Settings { trouble: Incident::Load, end_s: 3_600, has_readiness: true, ..settings };
+        let settings = Settings { incident: Incident::Load, end_s: 3_600, has_readiness: true, ..settings };
         let target = settings.target_percent.unwrap_or(80);
         // Start below the target, so that nothing scales before the incident.
         let busy_permille = settings.busy_permille.min(u16::from(target) * 10);
@@ -280,9 +280,9 @@ proptest! {
 
     #[test]
     fn update_respects_max_surge_and_max_unavailable(settings in any_settings()) {
-        let settings = Settings { trouble: Incident::Update, target_percent: None, has_readiness: true, ..settings };
+        let settings = Settings { incident: Incident::Update, target_percent: None, has_readiness: true, ..settings };
         let [surge, unavailable] = rollout_limits(&settings, settings.n_pods.into());
-        for snapshot in run(&settings).moments {
+        for snapshot in run(&settings).snapshots {
             prop_assert!(snapshot.pods.len() <= usize::from(settings.n_pods) + surge as usize);
             prop_assert!(snapshot.n_working() + unavailable as usize >= settings.n_pods.into());
         }

@@ -58,8 +58,7 @@ pub struct ComponentResult {
     /// The component's name.
     pub name: Name,
     /// Availability of a single instance.
-    #[doc(alias = "availability")]
-    pub own: Probability,
+    pub availability: Probability,
     /// Number of replicas.
     pub n_instances: usize,
     /// Birnbaum importance of one instance, from 0 to 1: the probability that the system is up if and only if this
@@ -150,8 +149,7 @@ impl Evaluation {
     }
 
     /// Returns the number of common-cause groups that the β-factor was applied to; 0 if β is 0.
-    #[doc(alias = "common_cause_groups")]
-    pub fn n_groups_struck(&self) -> usize {
+    pub fn n_common_cause_groups(&self) -> usize {
         self.processes.iter().filter(|(process, _)| process.is_shared).count()
     }
 }
@@ -253,15 +251,15 @@ impl Evaluator<'_> {
         let instances: Vec<usize> = all.filter(|&i| self.structure.instances[i].name == name).collect();
         // Replicas are symmetric, so the first represents them all.
         let first = self.processes.own[instances[0]];
-        let own = self.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
+        let availability = self.diagram.spec(&name).map_or(Probability::UP, Probability::from_spec);
         let gain = match instances.as_slice() {
             // For a single instance without a common cause, U − U(perfect) = q·importance.
-            [i] if self.processes.shared[*i].is_none() => own.down * importances[first],
+            [i] if self.processes.shared[*i].is_none() => availability.down * importances[first],
             _ => self.gain(&name, &instances)?,
         };
         Ok(ComponentResult {
             name,
-            own,
+            availability,
             n_instances: instances.len(),
             importance: importances[first],
             gain,

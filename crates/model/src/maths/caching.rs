@@ -102,7 +102,7 @@ pub fn capacity_for(hits_percent: u8, n_keys: u32, zipf: u16) -> u32 {
 /// Returns the measured hit ratio, with a confidence interval from its batch means.
 pub fn measured_hit_ratio(counts: &HitCounts) -> Mean {
     let ratios = counts.hits.iter().map(|hits| f64::from(*hits) / f64::from(counts.batch));
-    Mean::from_samples(ratios).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+    Mean::from_samples(ratios).unwrap_or(Mean { value: 0.0, half_width: 0.0, n: 0 })
 }
 
 /// Returns λT/(1 + λT): the hit ratio of a key with Poisson reads of mean interval `every`, cached for `time_to_live`
@@ -130,7 +130,7 @@ pub fn sample_ttl_hit_ratio(every: Tick, time_to_live: Tick, seed: u64) -> Mean 
         f64::from(n_hits) / f64::from(N_READS / N_BATCHES)
     };
     let ratios: Vec<f64> = (0..N_BATCHES).map(|_| batch()).collect();
-    Mean::from_samples(ratios.into_iter()).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+    Mean::from_samples(ratios.into_iter()).unwrap_or(Mean { value: 0.0, half_width: 0.0, n: 0 })
 }
 
 #[cfg(test)]
@@ -181,7 +181,7 @@ mod tests {
         for (every_s, ttl_s) in [(10, 60), (1, 1), (60, 10), (1, 1_000)] {
             let [every, ttl] = [every_s, ttl_s].map(|seconds| Tick(seconds * 1_000_000));
             let (predicted, counts) = (ttl_hit_ratio(every, ttl), sample_ttl_hit_ratio(every, ttl, 1));
-            let tolerance = 2.0 * counts.half;
+            let tolerance = 2.0 * counts.half_width;
             assert!((predicted - counts.value).abs() < tolerance, "{every_s} s, {ttl_s} s: {predicted} and {counts:?}");
         }
     }

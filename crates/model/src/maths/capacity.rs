@@ -44,8 +44,7 @@ pub struct Service {
     /// At least 1.
     pub servers: u32,
     /// Mean service time of a request; must be positive.
-    #[doc(alias = "service_time")]
-    pub work: Tick,
+    pub service_time: Tick,
     /// Client timeout.
     pub timeout: Tick,
     /// Attempts per request, at least 1.
@@ -58,14 +57,13 @@ pub struct Service {
 
 impl Service {
     /// Returns the utilisation in percent, which exceeds 100 if the servers are overloaded.
-    #[doc(alias = "utilisation")]
-    pub fn busy_percent(&self) -> u64 {
+    pub fn utilisation_percent(&self) -> u64 {
         (self.work_per_second() * 100).div_ceil(u64::from(self.servers) * Tick::SECOND.0)
     }
 
     /// Returns the microseconds of work that arrive per second.
     fn work_per_second(&self) -> u64 {
-        u64::from(self.load) * self.work.0
+        u64::from(self.load) * self.service_time.0
     }
 
     /// Returns the smallest number of servers for which the queue is stable.
@@ -86,7 +84,7 @@ impl Service {
 
     /// Returns the maximum throughput, in requests per second.
     pub fn capacity(&self) -> u64 {
-        u64::from(self.servers) * Tick::SECOND.0 / self.work.0
+        u64::from(self.servers) * Tick::SECOND.0 / self.service_time.0
     }
 
     /// Returns the capacity to use in a simulation, which is at least 1.
@@ -96,7 +94,7 @@ impl Service {
 
     /// Returns the load at which more servers are needed.
     pub fn load_max(&self) -> u64 {
-        u64::from(self.servers) * Tick::SECOND.0 * UTILISATION_MAX / (100 * self.work.0)
+        u64::from(self.servers) * Tick::SECOND.0 * UTILISATION_MAX / (100 * self.service_time.0)
     }
 
     fn responses(&self) -> Option<ClosedForm> {
@@ -104,23 +102,22 @@ impl Service {
         if !self.is_stable() {
             return None;
         }
-        Some(response(servers, f64::from(self.load), self.work))
+        Some(response(servers, f64::from(self.load), self.service_time))
     }
 
     /// Returns the 99th percentile of the response time, or `None` if the servers are overloaded.
     pub fn p99(&self) -> Option<Tick> {
-        self.within(990_000)
+        self.quantile(990_000)
     }
 
     /// Returns a quantile of the response time, given in parts per million, or `None` if the servers are overloaded.
-    #[doc(alias = "quantile")]
-    pub fn within(&self, ppm: u32) -> Option<Tick> {
+    pub fn quantile(&self, ppm: u32) -> Option<Tick> {
         self.responses()?.quantile(ppm)
     }
 
     /// Returns the share of requests that time out, in thousandths, or `None` if the servers are overloaded.
     pub fn late_permille(&self) -> Option<u32> {
-        Some(libm::round(self.responses()?.slower(self.timeout)? * 1_000.0) as u32)
+        Some(libm::round(self.responses()?.tail_probability(self.timeout)? * 1_000.0) as u32)
     }
 
     /// Returns the queries per second that miss the cache and reach the database.
@@ -132,15 +129,15 @@ impl Service {
     /// queue.
     pub fn outage(&self, is_mitigated: bool) -> Settings {
         let settings = Settings {
-            asked_per_s: self.load,
+            arrival_rate: self.load,
             timeout: self.timeout,
             n_tries: self.tries,
             budget_percent: is_mitigated.then_some(BUDGET_PERCENT),
             queue_max: is_mitigated.then(|| self.queue()),
             n_servers: self.servers.min(SERVERS_MAX) as u8,
             capacity_per_s: self.capacity_of_run(),
-            trouble_at: OUTAGE_START,
-            trouble_for: OUTAGE_DURATION,
+            incident_start: OUTAGE_START,
+            incident_duration: OUTAGE_DURATION,
             ..Settings::DEFAULT
         };
         Settings { end: conclusive_end(&settings).min(OUTAGE_RUN_MAX), ..settings }
@@ -154,8 +151,7 @@ impl Service {
 }
 
 /// Returns the time to recover after the outage, or `None` if the service does not recover within the run.
-#[doc(alias = "recovery_time")]
-pub fn down_for(recovery: Recovery) -> Option<Tick> {
+pub fn recovery_time(recovery: Recovery) -> Option<Tick> {
     match recovery {
         Recovery::NeverDown => Some(Tick::ZERO),
         Recovery::After(time) => Some(time),

@@ -5,7 +5,7 @@
 //! transaction rate times that span. With Poisson arrivals the number is Poisson-distributed, so at least one is in
 //! doubt with probability 1 − e^(−mean). [`sample`] simulates the same.
 
-use crate::maths::confidence::{Mean, Share};
+use crate::maths::confidence::{Mean, Proportion};
 use crate::maths::service_time::exponential_f64;
 use crate::prng::stream;
 use crate::tick::Tick;
@@ -31,7 +31,7 @@ pub struct Sample {
     /// Mean number of transactions in doubt at a crash; `None` for fewer than two crashes.
     pub in_doubt: Option<Mean>,
     /// Crashes that left at least one in doubt.
-    pub any: Share,
+    pub any: Proportion,
 }
 
 /// Simulates `n_crashes` independent coordinator crashes under Poisson arrivals.
@@ -53,7 +53,7 @@ pub fn sample(per_second: u32, span: Tick, n_crashes: u32, seed: u64) -> Sample 
     let hits = counts.iter().filter(|n| **n > 0).count() as u32;
     Sample {
         in_doubt: Mean::from_samples(counts.iter().map(|n| f64::from(*n))),
-        any: Share { hits, trials: n_crashes },
+        any: Proportion { hits, trials: n_crashes },
     }
 }
 

@@ -7,8 +7,8 @@
 //! If no outage was observed there is no variance, so an upper bound is reported instead. At a constant rate r, n years
 //! without an outage have probability e^(−rn), so at 95 % confidence r is at most −ln 0.05 / n (the "rule of three").
 //!
-//! A [`Share`] counts successes in independent trials. Its interval is Wilson's (1927), which stays within 0 to 1, is
-//! never empty, and keeps its coverage even if nearly all trials succeed or fail.
+//! A [`Proportion`] counts successes in independent trials. Its interval is Wilson's (1927), which stays within 0 to 1,
+//! is never empty, and keeps its coverage even if nearly all trials succeed or fail.
 
 use super::probability::Probability;
 use crate::tick::Tick;
@@ -40,16 +40,14 @@ pub enum Interval {
 pub struct Mean {
     pub value: f64,
     /// Half-width of the interval.
-    #[doc(alias = "half_width")]
-    pub half: f64,
+    pub half_width: f64,
     /// The size of the sample.
     pub n: u32,
 }
 
 /// A sample proportion: successes in independent trials.
-#[doc(alias = "proportion")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Share {
+pub struct Proportion {
     /// Number of successes, at most `trials`.
     pub hits: u32,
     /// Number of trials.
@@ -59,7 +57,7 @@ pub struct Share {
 /// The 97.5 % quantile of the standard normal distribution.
 const Z_975: f64 = 1.959_963_984_540_054;
 
-impl Share {
+impl Proportion {
     /// Returns the proportion of successes as `up`; 1 if there were no trials.
     pub fn value(self) -> Probability {
         Probability::from_parts(self.hits.into(), self.trials.saturating_sub(self.hits).into())
@@ -101,12 +99,12 @@ impl Mean {
         let mean = values.clone().sum::<f64>() / n as f64;
         let squares: f64 = values.map(|value| (value - mean) * (value - mean)).sum();
         let error = (squares / (n - 1) as f64 / n as f64).sqrt();
-        Some(Mean { value: mean, half: t_quantile_975((n - 1) as u32) * error, n: n as u32 })
+        Some(Mean { value: mean, half_width: t_quantile_975((n - 1) as u32) * error, n: n as u32 })
     }
 
     /// Returns whether the interval contains `value`.
     pub fn contains(self, value: f64) -> bool {
-        (value - self.value).abs() <= self.half
+        (value - self.value).abs() <= self.half_width
     }
 }
 
@@ -120,8 +118,8 @@ impl Interval {
         let shares = || downtimes.iter().map(|down| down.0 as f64 / Tick::YEAR.0 as f64);
         let Some(mean) = Mean::from_samples(shares()) else { return Interval::OneYearOnly };
         Interval::Student {
-            low: Probability::from_down(mean.value + mean.half),
-            high: Probability::from_down(mean.value - mean.half),
+            low: Probability::from_down(mean.value + mean.half_width),
+            high: Probability::from_down(mean.value - mean.half_width),
         }
     }
 
@@ -213,7 +211,7 @@ mod tests {
     fn wilson_contains_the_estimate_and_is_symmetric() {
         for trials in [1, 2, 9, 100, 100_000, u32::MAX] {
             for hits in [0, 1, trials / 3, trials / 2, trials - 1, trials] {
-                let ((low, high), value) = (wilson(hits, trials), Share { hits, trials }.value());
+                let ((low, high), value) = (wilson(hits, trials), Proportion { hits, trials }.value());
                 assert!(low.up <= value.up && value.up <= high.up, "{hits} of {trials}");
                 assert!(high.down <= value.down && value.down <= low.down, "{hits} of {trials}");
                 assert!((low.up + low.down - 1.0).abs() < 1e-12 && (high.up + high.down - 1.0).abs() < 1e-12);

@@ -12,8 +12,7 @@ use crate::prng::stream;
 use crate::tick::Tick;
 
 /// Returns the durable writes per second with group commit, or `None` if writes never wait for an fsync.
-#[doc(alias = "durable_writes_per_second")]
-pub fn saved_per_second(group_size: u32, fsync: Tick, n_fsyncs: u32) -> Option<u64> {
+pub fn durable_writes_per_second(group_size: u32, fsync: Tick, n_fsyncs: u32) -> Option<u64> {
     (u64::from(group_size) * Tick::SECOND.0).checked_div(fsync.0 * u64::from(n_fsyncs))
 }
 
@@ -75,9 +74,9 @@ mod tests {
         let fsync = Tick(5 * Tick::MILLISECOND.0);
         let table = [(1, 1, Some(200)), (50, 1, Some(10_000)), (1, 2, Some(100)), (1, 0, None)];
         for (group_size, n_fsyncs, expected) in table {
-            assert_eq!(saved_per_second(group_size, fsync, n_fsyncs), expected, "{group_size}, {n_fsyncs}");
+            assert_eq!(durable_writes_per_second(group_size, fsync, n_fsyncs), expected, "{group_size}, {n_fsyncs}");
         }
-        assert_eq!(saved_per_second(1, Tick::ZERO, 1), None, "an fsync that takes no time is no limit");
+        assert_eq!(durable_writes_per_second(1, Tick::ZERO, 1), None, "an fsync that takes no time is no limit");
     }
 
     #[test]
@@ -85,7 +84,7 @@ mod tests {
         assert_eq!((lost_mean(100, Tick::SECOND), lost_max(100, Tick::SECOND)), (50.0, 100.0));
         for seed in 0..5 {
             let sampled = sample_lost(100, Tick::SECOND, 10_000, seed).expect("there were cuts");
-            assert!(sampled.contains(50.0) && sampled.half < 1.0, "{sampled:?}");
+            assert!(sampled.contains(50.0) && sampled.half_width < 1.0, "{sampled:?}");
         }
     }
 

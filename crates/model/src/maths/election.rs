@@ -18,7 +18,7 @@ mod tests {
     use rand_xoshiro::rand_core::Rng;
 
     use super::*;
-    use crate::maths::confidence::Share;
+    use crate::maths::confidence::Proportion;
     use crate::prng::stream;
 
     #[test]
@@ -39,7 +39,7 @@ mod tests {
                 timeouts[1] - timeouts[0] >= latency * 1_000
             };
             let hits = (0..20_000_u32).filter(is_uncontested).count() as u32;
-            let (low, high) = Share { hits, trials: 20_000 }.interval95();
+            let (low, high) = Proportion { hits, trials: 20_000 }.interval95();
             let exact = uncontested_probability(latency as f64, spread as f64, n as u8);
             assert!(low.up - 0.004 < exact && exact < high.up + 0.004, "{n}: {exact}, {hits}");
         }

@@ -86,8 +86,7 @@ pub enum LatencyError {
 pub const LATENCY_MAX: Tick = Tick::MINUTE;
 
 /// Cap on a sampled latency, however heavy the tail.
-#[doc(alias = "sample_max")]
-pub const DRAWN_MAX: Tick = Tick::HOUR;
+pub const SAMPLE_MAX: Tick = Tick::HOUR;
 
 /// Extra latency of `wan` on each leg to or from a remote replica, in milliseconds.
 pub(super) const REMOTE_MS: f64 = 75.0;
@@ -140,12 +139,12 @@ impl Latency {
 
     /// Samples the latency of a leg in whole microseconds, consuming one word of the RNG.
     ///
-    /// The result is at most [`DRAWN_MAX`], and at least a microsecond unless the latency is a constant zero.
+    /// The result is at most [`SAMPLE_MAX`], and at least a microsecond unless the latency is a constant zero.
     pub fn draw(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> Tick {
         let ms = self.draw_ms(leg, is_remote, rng);
         match self {
             Latency::Constant(latency) => latency,
-            _ => Tick((libm::round(ms * 1000.0) as u64).clamp(1, DRAWN_MAX.0)),
+            _ => Tick((libm::round(ms * 1000.0) as u64).clamp(1, SAMPLE_MAX.0)),
         }
     }
 
@@ -350,7 +349,7 @@ mod tests {
             for leg in LEGS.into_iter().cycle().take(40_000) {
                 let sampled = latency.draw(leg, false, &mut rng);
                 let least = u64::from(latency != Latency::Constant(Tick::ZERO));
-                assert!((least..=DRAWN_MAX.0).contains(&sampled.0), "{latency} gave {sampled}");
+                assert!((least..=SAMPLE_MAX.0).contains(&sampled.0), "{latency} gave {sampled}");
             }
         }
         assert!(DISK_WRITE.inverse(1.0 / UNIT_53).is_finite());

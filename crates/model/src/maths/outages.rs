@@ -162,8 +162,7 @@ impl Simulation {
 
 impl OutageTimeline {
     /// Returns the number of outages whose intervals were not stored.
-    #[doc(alias = "n_omitted")]
-    pub fn n_not_kept(&self) -> u64 {
+    pub fn n_omitted(&self) -> u64 {
         self.n_outages - self.down.len() as u64
     }
 

@@ -58,7 +58,7 @@ impl PlacementSample {
         let mut hash = Fnv1a::default();
         for mean in [self.moved, self.cv_before, self.cv_after] {
             hash.word(mean.value.to_bits());
-            hash.word(mean.half.to_bits());
+            hash.word(mean.half_width.to_bits());
         }
         for (value, low, high) in [self.cv_before_rms, self.cv_after_rms] {
             [value, low, high].iter().for_each(|number| hash.word(number.to_bits()));
@@ -186,7 +186,7 @@ impl Job for SamplingJob {
 
     fn advance(&mut self, units: u32) -> Option<PlacementSample> {
         let outcome = self.plan.advance(units)?;
-        let cv = |at: usize| outcome.states[at].evenness.cv_ppm;
+        let cv = |at: usize| outcome.states[at].balance.cv_ppm;
         let moved = outcome.stages.first().map_or(0, |stage| stage.moved_ppm());
         self.samples.push([moved, cv(0), cv(outcome.states.len() - 1)]);
         if self.samples.len() as u32 == self.n_seeds {
@@ -221,14 +221,14 @@ impl SamplingJob {
 }
 
 fn mean_or_zero(values: impl Iterator<Item = f64> + Clone) -> Mean {
-    Mean::from_samples(values).unwrap_or(Mean { value: 0.0, half: 0.0, n: 0 })
+    Mean::from_samples(values).unwrap_or(Mean { value: 0.0, half_width: 0.0, n: 0 })
 }
 
 /// Returns the root mean square, and the lower and upper ends of its confidence interval.
 fn root_mean_square(values: impl Iterator<Item = f64> + Clone) -> (f64, f64, f64) {
     let squares = mean_or_zero(values.map(|value| value * value));
     let root = |square: f64| square.max(0.0).sqrt();
-    (root(squares.value), root(squares.value - squares.half), root(squares.value + squares.half))
+    (root(squares.value), root(squares.value - squares.half_width), root(squares.value + squares.half_width))
 }
 
 #[cfg(test)]
@@ -282,7 +282,7 @@ mod tests {
             let setup = Setup { scheme: text.parse().expect("a scheme"), n_keys: 5_000, ..Setup::default() };
             let sampled = job::run(SamplingJob::new(&setup, 200).expect("a plan"));
             let predicted = closed_form(setup.scheme, &setup.nodes, &equal_nodes(11), setup.changes[0], setup.n_keys);
-            assert_agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), text);
+            assert_agrees(sampled.moved.value, sampled.moved.half_width, predicted.moved.expect("a formula"), text);
             let cases = [(sampled.cv_before_rms, predicted.cv_before), (sampled.cv_after_rms, predicted.cv_after)];
             for ((cv, low, high), expect) in cases {
                 assert_agrees(cv, (high - low) / 2.0, expect.expect("a formula"), text);
@@ -312,7 +312,7 @@ mod tests {
             let after = job::run(plan(&setup).expect("a plan")).states.remove(1).nodes;
             let after: Vec<Node> = after.into_iter().map(|(node, _)| node).collect();
             let predicted = closed_form(setup.scheme, &setup.nodes, &after, setup.changes[0], setup.n_keys);
-            assert_agrees(sampled.moved.value, sampled.moved.half, predicted.moved.expect("a formula"), change);
+            assert_agrees(sampled.moved.value, sampled.moved.half_width, predicted.moved.expect("a formula"), change);
         }
     }
 
@@ -325,13 +325,18 @@ mod tests {
         for n in [2, 5, 10, 50] {
             let largest =
                 Mean::from_samples((0..2_000).map(|seed| share(n, seed).fold(0.0, f64::max))).expect("a sample");
-            assert_agrees(largest.value, largest.half, ring_max_share(n.into()), "the largest share");
+            assert_agrees(largest.value, largest.half_width, ring_max_share(n.into()), "the largest share");
             let fair = 1.0 / f64::from(n);
             let square = |seed| {
                 share(n, seed).map(|fraction| (fraction / fair - 1.0) * (fraction / fair - 1.0)).sum::<f64>() * fair
             };
             let squares = Mean::from_samples((0..2_000).map(square)).expect("a sample");
-            assert_agrees(squares.value, squares.half, ring_cv(n.into(), 1) * ring_cv(n.into(), 1), "the squared CV");
+            assert_agrees(
+                squares.value,
+                squares.half_width,
+                ring_cv(n.into(), 1) * ring_cv(n.into(), 1),
+                "the squared CV",
+            );
         }
     }
 
@@ -343,7 +348,7 @@ mod tests {
             let sampled = job::run(SamplingJob::new(&setup, 400).expect("a plan"));
             let noise = hash_cv(10, 10_000);
             let share_cv = (sampled.cv_before.value * sampled.cv_before.value - noise * noise).sqrt();
-            assert_agrees(share_cv, sampled.cv_before.half, expect, "mean");
+            assert_agrees(share_cv, sampled.cv_before.half_width, expect, "mean");
         }
     }
 }

@@ -67,19 +67,15 @@ enum Queue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoClosedForm {
     /// A queue is unstable: its load exceeds its servers' capacity.
-    #[doc(alias = "unstable")]
-    Grows,
+    Unstable,
     /// Servers of different speeds share a queue.
-    #[doc(alias = "heterogeneous_servers")]
-    UnlikeServers,
+    HeterogeneousServers,
     /// M/G/c: several servers per queue, with non-exponential service times.
     SeveralServers,
     /// GI/G/1: round-robin arrivals, with non-exponential service times.
-    #[doc(alias = "round_robin")]
-    ByTurns,
+    RoundRobin,
     /// Routing depends on the state of the queues.
-    #[doc(alias = "load_aware")]
-    Informed,
+    LoadAware,
 }
 
 /// Erlang's C formula: the probability of waiting for one of `servers` at an offered `load`, which must be below their
@@ -105,11 +101,12 @@ pub fn closed_form(setup: &Setup) -> Result<ClosedForm, NoClosedForm> {
 pub fn closed_form_under(workload: &Workload) -> Result<ClosedForm, NoClosedForm> {
     let setup = &workload.setup;
     if !workload.is_stable() {
-        return Err(NoClosedForm::Grows);
+        return Err(NoClosedForm::Unstable);
     }
-    if !matches!(setup.rule, BalancingPolicy::Turns | BalancingPolicy::Random) && setup.n_queues > 1 || setup.is_failing
+    if !matches!(setup.policy, BalancingPolicy::RoundRobin | BalancingPolicy::Random) && setup.n_queues > 1
+        || setup.is_failing
     {
-        return Err(NoClosedForm::Informed);
+        return Err(NoClosedForm::LoadAware);
     }
     let rate = 1_000.0 / workload.gap_ns() as f64;
     let n = f64::from(setup.n_queues);
@@ -120,7 +117,7 @@ pub fn closed_form_under(workload: &Workload) -> Result<ClosedForm, NoClosedForm
     match (setup.n_servers, setup.n_queues) {
         (1, 1) => Ok(ClosedForm { queues: vec![(1.0, queue(setup.slowness)?)], rate }),
         (1, _) => Ok(ClosedForm { queues: vec![(1.0 / n, queue(setup.slowness)?), (1.0 - 1.0 / n, queue(1)?)], rate }),
-        _ => Err(NoClosedForm::UnlikeServers),
+        _ => Err(NoClosedForm::HeterogeneousServers),
     }
 }
 
@@ -137,13 +134,13 @@ pub fn response(servers: u16, load: f64, service: Tick) -> ClosedForm {
 /// Models one of the setup's queues, given the total arrival rate and its mean service time.
 fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, NoClosedForm> {
     let load = rate / f64::from(setup.n_queues) * service;
-    let is_round_robin = setup.n_queues > 1 && setup.rule == BalancingPolicy::Turns;
-    match (setup.n_servers, setup.work) {
-        (1, ServiceTimeDist::Random) if is_round_robin => {
+    let is_round_robin = setup.n_queues > 1 && setup.policy == BalancingPolicy::RoundRobin;
+    match (setup.n_servers, setup.service_time_distribution) {
+        (1, ServiceTimeDist::Exponential) if is_round_robin => {
             let waits = round_robin_wait_probability(f64::from(setup.n_queues), rate * service);
             Ok(Queue::Exponential { mean: service / (1.0 - waits), waits })
         }
-        (_, ServiceTimeDist::Random) if !is_round_robin => {
+        (_, ServiceTimeDist::Exponential) if !is_round_robin => {
             let free = f64::from(setup.n_servers) - load;
             Ok(Queue::Erlang { service, waits: erlang_c(setup.n_servers, load), free })
         }
@@ -151,7 +148,7 @@ fn queue(setup: &Setup, rate: f64, service: f64) -> Result<Queue, NoClosedForm> 
             let mean = service * (1.0 + load * (1.0 + variation(work)) / (2.0 * (1.0 - load)));
             Ok(Queue::General { mean, waits: load })
         }
-        (1, _) => Err(NoClosedForm::ByTurns),
+        (1, _) => Err(NoClosedForm::RoundRobin),
         _ => Err(NoClosedForm::SeveralServers),
     }
 }
@@ -217,20 +214,17 @@ impl ClosedForm {
     }
 
     /// Returns the share of requests that have to wait.
-    #[doc(alias = "wait_probability")]
-    pub fn waits(&self) -> f64 {
+    pub fn wait_probability(&self) -> f64 {
         self.sum(Queue::wait_probability)
     }
 
     /// Returns the mean number of requests in the system, by Little's law.
-    #[doc(alias = "mean_in_system")]
-    pub fn present(&self) -> f64 {
+    pub fn mean_in_system(&self) -> f64 {
         self.rate * self.mean_us()
     }
 
     /// Returns the share of requests that take longer than `time`, or `None` if only the mean has a formula.
-    #[doc(alias = "tail_probability")]
-    pub fn slower(&self, time: Tick) -> Option<f64> {
+    pub fn tail_probability(&self, time: Tick) -> Option<f64> {
         self.queues.iter().map(|(share, queue)| Some(share * queue.tail_probability(time.0 as f64)?)).sum()
     }
 
@@ -239,13 +233,13 @@ impl ClosedForm {
         let wanted = f64::from(1_000_000 - ppm.min(999_999)) / 1e6;
         let mut low = 0;
         let mut high = 1;
-        while self.slower(Tick(high))? > wanted {
+        while self.tail_probability(Tick(high))? > wanted {
             low = high;
             high *= 2;
         }
         while high - low > 1 {
             let middle = low + (high - low) / 2;
-            if self.slower(Tick(middle))? > wanted { low = middle } else { high = middle }
+            if self.tail_probability(Tick(middle))? > wanted { low = middle } else { high = middle }
         }
         Some(Tick(high))
     }
@@ -267,11 +261,11 @@ pub fn median_of_slowest_ppm(n: u32) -> u32 {
 impl fmt::Display for NoClosedForm {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            NoClosedForm::Grows => "a server gets more than it can do, so its queue grows without end",
-            NoClosedForm::UnlikeServers => "there is no exact formula for unlike servers with a common queue",
+            NoClosedForm::Unstable => "a server gets more than it can do, so its queue grows without end",
+            NoClosedForm::HeterogeneousServers => "there is no exact formula for unlike servers with a common queue",
             NoClosedForm::SeveralServers => "there is no exact formula for several servers, unless the work is random",
-            NoClosedForm::Informed => "there is no exact formula for this rule",
-            NoClosedForm::ByTurns => "there is no simple formula for queues by turns, unless the work is random",
+            NoClosedForm::LoadAware => "there is no exact formula for this rule",
+            NoClosedForm::RoundRobin => "there is no simple formula for queues by turns, unless the work is random",
         })
     }
 }

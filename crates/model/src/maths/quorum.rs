@@ -8,7 +8,7 @@
 //! Not modelled: sloppy quorums, which count nodes outside the replica set, and correlated failures (for those, see the
 //! common cause in [`super::availability`]).
 
-use super::confidence::Share;
+use super::confidence::Proportion;
 use super::probability::Probability;
 use crate::prng::{self, SimRng};
 
@@ -61,7 +61,7 @@ pub fn availability_by_size(counts: &[u32], node: Probability) -> Probability {
 /// Estimates [`availability`] from `n_trials` random trials.
 ///
 /// Each node has its own RNG stream, so existing nodes keep their samples when `n` grows.
-pub fn sampled_availability(n: u8, k: u8, node: Probability, n_trials: u32, seed: u64) -> Share {
+pub fn sampled_availability(n: u8, k: u8, node: Probability, n_trials: u32, seed: u64) -> Proportion {
     let mut rngs: Vec<SimRng> = (0..n).map(|i| prng::stream(seed, "quorum-availability", &format!("n{i}"))).collect();
     // Draws range from 1 to 2^53; those up to this threshold mean down.
     let down_max = (node.down * (1u64 << 53) as f64) as u64;
@@ -70,7 +70,7 @@ pub fn sampled_availability(n: u8, k: u8, node: Probability, n_trials: u32, seed
         n_up >= k.into()
     };
     let hits = (0..n_trials).map(|_| u32::from(is_enough_up(&mut rngs))).sum();
-    Share { hits, trials: n_trials }
+    Proportion { hits, trials: n_trials }
 }
 
 #[cfg(test)]
@@ -136,8 +136,8 @@ mod tests {
 
     #[test]
     fn sampling_handles_nodes_that_are_always_up_or_down() {
-        assert_eq!(sampled_availability(3, 3, Probability::UP, 1000, 1), Share { hits: 1000, trials: 1000 });
-        assert_eq!(sampled_availability(3, 1, Probability::DOWN, 1000, 1), Share { hits: 0, trials: 1000 });
+        assert_eq!(sampled_availability(3, 3, Probability::UP, 1000, 1), Proportion { hits: 1000, trials: 1000 });
+        assert_eq!(sampled_availability(3, 1, Probability::DOWN, 1000, 1), Proportion { hits: 0, trials: 1000 });
         assert_eq!(
             sampled_availability(0, 0, Probability::DOWN, 0, 1).interval95(),
             (Probability::DOWN, Probability::UP)

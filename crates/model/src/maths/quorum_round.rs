@@ -223,7 +223,7 @@ mod tests {
 
     fn round(n: u8, steps: &str) -> QuorumRound {
         let distances = Distances::new(Tick::from_millis(5), Tick::from_millis(45)).expect("distances");
-        let actions: Vec<Action> = parse_steps(steps).0.into_iter().map(|step| step.deed).collect();
+        let actions: Vec<Action> = parse_steps(steps).0.into_iter().map(|step| step.action).collect();
         QuorumRound::new(distances, n, Tick::from_millis(160), &actions)
     }
 

@@ -25,13 +25,15 @@ pub(crate) fn sample_service_time(work: ServiceTimeDist, mean: Tick, rng: &mut S
     let u = uniform_53(rng) as f64 / UNIT_53;
     let mean_us = mean.0 as f64;
     let us = match work {
-        ServiceTimeDist::Even => mean.0,
-        ServiceTimeDist::Random => from_uniform(mean_us, u),
+        ServiceTimeDist::Deterministic => mean.0,
+        ServiceTimeDist::Exponential => from_uniform(mean_us, u),
         // Small words select the long branch. Rescaled, each part of the interval is again uniform.
-        ServiceTimeDist::Uneven if u > 1.0 - SHORT_SHARE => {
+        ServiceTimeDist::Hyperexponential if u > 1.0 - SHORT_SHARE => {
             from_uniform(mean_us / (2.0 * SHORT_SHARE), (u - (1.0 - SHORT_SHARE)) / SHORT_SHARE)
         }
-        ServiceTimeDist::Uneven => from_uniform(mean_us / (2.0 * (1.0 - SHORT_SHARE)), u / (1.0 - SHORT_SHARE)),
+        ServiceTimeDist::Hyperexponential => {
+            from_uniform(mean_us / (2.0 * (1.0 - SHORT_SHARE)), u / (1.0 - SHORT_SHARE))
+        }
     };
     Tick(us.max(1))
 }
@@ -43,9 +45,9 @@ fn from_uniform(mean: f64, u: f64) -> u64 {
 /// Returns the distribution's squared coefficient of variation.
 pub fn variation(work: ServiceTimeDist) -> f64 {
     match work {
-        ServiceTimeDist::Even => 0.0,
-        ServiceTimeDist::Random => 1.0,
-        ServiceTimeDist::Uneven => 4.0,
+        ServiceTimeDist::Deterministic => 0.0,
+        ServiceTimeDist::Exponential => 1.0,
+        ServiceTimeDist::Hyperexponential => 4.0,
     }
 }
 
@@ -57,9 +59,11 @@ mod tests {
     #[test]
     fn service_times_have_the_stated_mean_and_variance() {
         const N: u32 = 1_000_000;
-        for (work, tolerance) in
-            [(ServiceTimeDist::Even, 1e-9), (ServiceTimeDist::Random, 0.02), (ServiceTimeDist::Uneven, 0.08)]
-        {
+        for (work, tolerance) in [
+            (ServiceTimeDist::Deterministic, 1e-9),
+            (ServiceTimeDist::Exponential, 0.02),
+            (ServiceTimeDist::Hyperexponential, 0.08),
+        ] {
             let mut rng = stream(1, "test", "work");
             let (mut sum, mut squares) = (0.0, 0.0);
             for _ in 0..N {

@@ -44,13 +44,13 @@ mod tests {
     use rand_xoshiro::rand_core::Rng;
 
     use super::*;
-    use crate::maths::confidence::Share;
+    use crate::maths::confidence::Proportion;
     use crate::prng::{self, SimRng};
 
     /// Estimates [`within_k`] by sampling quorums `n_trials` times.
     ///
     /// `k` is capped at [`K_MAX`]. The read and each version have their own RNG streams, so a larger `k` only adds hits.
-    fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) -> Share {
+    fn sampled_within_k(n: u8, r: u8, w: u8, k: u8, n_trials: u32, seed: u64) -> Proportion {
         let mut reads = prng::stream(seed, "k-staleness", "read");
         let mut writes: Vec<SimRng> =
             (0..k.min(K_MAX)).map(|age| prng::stream(seed, "k-staleness", &format!("write{age}"))).collect();
@@ -62,7 +62,7 @@ mod tests {
             let written = writes.iter_mut().fold(0, |all, rng| all | sample_quorum(n, w, rng));
             hits += u32::from(read & written != 0);
         }
-        Share { hits, trials: n_trials }
+        Proportion { hits, trials: n_trials }
     }
 
     /// Samples a uniformly random subset of `size` of `n` replicas as a bit mask, consuming `n` words (selection sampling:
@@ -136,7 +136,7 @@ mod tests {
         let mut n_missed = 0;
         for (n, r, w, k) in [(3, 1, 1, 1), (3, 1, 1, 3), (3, 1, 2, 2), (5, 2, 1, 4), (9, 3, 3, 2), (9, 1, 1, 20)] {
             let exact = within_k(n, r, w, k);
-            let mut all = Share { hits: 0, trials: N * N_SEEDS };
+            let mut all = Proportion { hits: 0, trials: N * N_SEEDS };
             for seed in 0..N_SEEDS {
                 let share = sampled_within_k(n, r, w, k, N, seed.into());
                 let (low, high) = share.interval95();

@@ -17,22 +17,21 @@ pub enum ClosedForm {
     /// The outage is too short to cause a retry storm.
     Harmless,
     /// The service recovers this long after the outage ends.
-    #[doc(alias = "recovers")]
-    Back(Tick),
+    Recovers(Tick),
     /// The service never recovers while the load continues.
     Never,
 }
 
 /// Returns T·μ/λ: the shortest outage whose backlog makes every request time out.
 pub fn tipping_outage(settings: &Settings) -> Tick {
-    let outage_us = settings.timeout.0 as f64 * f64::from(settings.capacity_per_s) / f64::from(settings.asked_per_s);
+    let outage_us = settings.timeout.0 as f64 * f64::from(settings.capacity_per_s) / f64::from(settings.arrival_rate);
     Tick(libm::round(outage_us) as u64)
 }
 
 /// Returns the request rate while all requests fail: λk, or at most λ(1 + b) with a retry budget of b.
 pub fn load_in_storm(settings: &Settings) -> f64 {
     let retries = f64::from(settings.n_tries - 1).min(budget_ratio(settings));
-    f64::from(settings.asked_per_s) * (1.0 + retries)
+    f64::from(settings.arrival_rate) * (1.0 + retries)
 }
 
 fn budget_ratio(settings: &Settings) -> f64 {
@@ -43,25 +42,25 @@ fn budget_ratio(settings: &Settings) -> f64 {
 /// does not apply: with another queue discipline, a short queue limit, a circuit breaker, dropping of expired requests,
 /// another kind of incident, or permanent overload.
 pub fn closed_form(settings: &Settings) -> Option<ClosedForm> {
-    let Settings { asked_per_s, capacity_per_s, timeout, trouble_for, .. } = *settings;
+    let Settings { arrival_rate, capacity_per_s, timeout, incident_duration, .. } = *settings;
     let timeout_backlog = in_flight(capacity_per_s.into(), timeout);
     let queue_max = settings.queue_max.map_or(f64::INFINITY, f64::from);
     // Behind a queue that is only about a timeout long, many requests are still in time.
     let is_limited = queue_max < 2.0 * timeout_backlog;
-    let is_plain = settings.trouble == Incident::Stopped
-        && settings.order == QueueDiscipline::OldestFirst
+    let is_plain = settings.incident == Incident::Stopped
+        && settings.queue_discipline == QueueDiscipline::Fifo
         && settings.breaker.is_none()
         && !settings.drops_expired
         && !is_limited;
-    if !is_plain || asked_per_s >= capacity_per_s {
+    if !is_plain || arrival_rate >= capacity_per_s {
         return None;
     }
-    if trouble_for < tipping_outage(settings) {
+    if incident_duration < tipping_outage(settings) {
         return Some(ClosedForm::Harmless);
     }
-    let backlog = in_flight(asked_per_s.into(), trouble_for) + retries_in_outage(settings);
+    let backlog = in_flight(arrival_rate.into(), incident_duration) + retries_in_outage(settings);
     let recovery = drain_time(backlog.min(queue_max) - timeout_backlog, load_in_storm(settings), capacity_per_s.into());
-    Some(recovery.map_or(ClosedForm::Never, ClosedForm::Back))
+    Some(recovery.map_or(ClosedForm::Never, ClosedForm::Recovers))
 }
 
 /// Returns whether a run may differ much from [`closed_form`]: so few requests fit into a timeout, or the settings are
@@ -70,8 +69,8 @@ pub fn is_rough(settings: &Settings) -> bool {
     let capacity = f64::from(settings.capacity_per_s);
     let timeout_backlog = in_flight(capacity, settings.timeout);
     let has_few_requests = timeout_backlog < (10.0 * f64::from(settings.n_servers)).max(50.0);
-    let has_no_headroom = timeout_backlog - in_flight(settings.asked_per_s.into(), settings.timeout) < 15.0;
-    let outage_ratio = settings.trouble_for.0 as f64 / tipping_outage(settings).0 as f64;
+    let has_no_headroom = timeout_backlog - in_flight(settings.arrival_rate.into(), settings.timeout) < 15.0;
+    let outage_ratio = settings.incident_duration.0 as f64 / tipping_outage(settings).0 as f64;
     let load_ratio = load_in_storm(settings) / capacity;
     let is_near_threshold = match outage_ratio {
         ..0.5 => false,
@@ -85,7 +84,7 @@ pub fn is_rough(settings: &Settings) -> bool {
 /// predicted recovery time, rounded up to whole seconds.
 pub fn conclusive_end(settings: &Settings) -> Tick {
     let after = match closed_form(settings) {
-        Some(ClosedForm::Back(after)) => after + Tick(after.0 / 2),
+        Some(ClosedForm::Recovers(after)) => after + Tick(after.0 / 2),
         _ => Tick::ZERO,
     };
     let end = settings.incident_end() + Tick::MINUTE + after;
@@ -97,16 +96,16 @@ fn retries_in_outage(settings: &Settings) -> f64 {
     let mut after = Tick::ZERO;
     let mut retries = 0.0;
     for nth in 1..settings.n_tries {
-        let delay = match settings.pause {
+        let delay = match settings.backoff {
             RetryBackoff::None => 0,
             RetryBackoff::Doubling => BASE_BACKOFF.0 << (nth - 1),
             RetryBackoff::Jitter => (BASE_BACKOFF.0 << (nth - 1)) / 2,
         };
         after = after + settings.timeout + Tick(delay);
-        let remaining = Tick(settings.trouble_for.0.saturating_sub(after.0));
-        retries += in_flight(settings.asked_per_s.into(), remaining);
+        let remaining = Tick(settings.incident_duration.0.saturating_sub(after.0));
+        retries += in_flight(settings.arrival_rate.into(), remaining);
     }
-    let earned = in_flight(settings.asked_per_s.into(), settings.trouble_for) + f64::from(BUDGET_WINDOW);
+    let earned = in_flight(settings.arrival_rate.into(), settings.incident_duration) + f64::from(BUDGET_WINDOW);
     match settings.budget_percent {
         Some(_) => retries.min(earned * budget_ratio(settings)),
         None => retries,
@@ -148,24 +147,26 @@ mod tests {
     /// come from 20 runs of an independent simulation.
     #[test]
     fn a_storm_ends_by_itself_only_below_half_the_capacity() {
-        for (asked_per_s, range) in [(100, [14.0, 19.0]), (120, [25.0, 37.0]), (140, [91.0, 153.0])] {
-            let settings = Settings { asked_per_s, ..LONG };
+        for (arrival_rate, range) in [(100, [14.0, 19.0]), (120, [25.0, 37.0]), (140, [91.0, 153.0])] {
+            let settings = Settings { arrival_rate, ..LONG };
             let after = recovery_times(&settings, N_RUNS);
-            assert_eq!(after.len() as u64, N_RUNS, "{asked_per_s} a second");
+            assert_eq!(after.len() as u64, N_RUNS, "{arrival_rate} a second");
             let mean = Mean::from_samples(after.iter().copied()).expect("several runs");
-            assert!((range[0]..=range[1]).contains(&mean.value), "{asked_per_s} a second: {mean:?}");
-            let Some(ClosedForm::Back(predicted)) = closed_form(&settings) else { panic!("{asked_per_s} a second") };
+            assert!((range[0]..=range[1]).contains(&mean.value), "{arrival_rate} a second: {mean:?}");
+            let Some(ClosedForm::Recovers(predicted)) = closed_form(&settings) else {
+                panic!("{arrival_rate} a second")
+            };
             let seconds = predicted.0 as f64 / 1e6;
             // A run counts whole seconds, rounded up.
-            assert!((mean.value - 0.5 - seconds).abs() < mean.half + 1.0, "{seconds} s against {mean:?}");
+            assert!((mean.value - 0.5 - seconds).abs() < mean.half_width + 1.0, "{seconds} s against {mean:?}");
         }
-        for asked_per_s in [155, 280] {
-            let settings = Settings { asked_per_s, ..LONG };
-            assert_eq!(recovery_times(&settings, N_RUNS), Vec::<f64>::new(), "{asked_per_s} a second");
+        for arrival_rate in [155, 280] {
+            let settings = Settings { arrival_rate, ..LONG };
+            assert_eq!(recovery_times(&settings, N_RUNS), Vec::<f64>::new(), "{arrival_rate} a second");
             assert_eq!(closed_form(&settings), Some(ClosedForm::Never));
         }
         assert_eq!(
-            closed_form(&Settings { asked_per_s: 149, ..LONG }).map(|predicted| predicted == ClosedForm::Never),
+            closed_form(&Settings { arrival_rate: 149, ..LONG }).map(|predicted| predicted == ClosedForm::Never),
             Some(false)
         );
     }
@@ -176,7 +177,7 @@ mod tests {
         for (percent, n_retries, ends) in [(5, 14.0, true), (7, 19.6, true), (8, 22.4, false), (10, 28.0, false)] {
             let settings = Settings { budget_percent: Some(percent), ..LONG };
             assert!((load_in_storm(&settings) - 280.0 - n_retries).abs() < 1e-9, "{percent} %");
-            assert_eq!(matches!(closed_form(&settings), Some(ClosedForm::Back(_))), ends, "{percent} %");
+            assert_eq!(matches!(closed_form(&settings), Some(ClosedForm::Recovers(_))), ends, "{percent} %");
         }
     }
 
@@ -185,7 +186,7 @@ mod tests {
     fn outage_tips_the_service_once_its_backlog_exceeds_the_timeout() {
         assert_eq!(tipping_outage(&Settings::DEFAULT), Tick(1_071_429));
         for (outage_ms, n_reference) in [(900, 4), (1_000, 17), (1_100, 20)] {
-            let settings = Settings { trouble_for: Tick(outage_ms * 1_000), ..LONG };
+            let settings = Settings { incident_duration: Tick(outage_ms * 1_000), ..LONG };
             let n_down = N_RUNS as usize - recovery_times(&settings, N_RUNS).len();
             let (low, high) = wilson(n_reference, N_RUNS as u32);
             let share = n_down as f64 / N_RUNS as f64;
@@ -203,7 +204,7 @@ mod tests {
     fn bounded_queue_lifo_breaker_or_deadlines_end_the_storm() {
         let table = [
             (Settings { queue_max: Some(100), ..LONG }, 1.0),
-            (Settings { order: QueueDiscipline::NewestFirst, ..LONG }, 1.0),
+            (Settings { queue_discipline: QueueDiscipline::Lifo, ..LONG }, 1.0),
             (Settings { breaker: Some(Breaker::Polly), ..LONG }, 3.0),
             (Settings { drops_expired: true, ..LONG }, 10.0),
         ];
@@ -211,23 +212,23 @@ mod tests {
             let after = recovery_times(&settings, N_RUNS);
             assert_eq!((after.len() as u64, closed_form(&settings)), (N_RUNS, None), "{settings:?}");
             let mean = Mean::from_samples(after.into_iter()).expect("several runs");
-            assert!((mean.value - reference_s).abs() < mean.half + 1.0, "{reference_s} s: {mean:?}");
+            assert!((mean.value - reference_s).abs() < mean.half_width + 1.0, "{reference_s} s: {mean:?}");
         }
         let polly = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..LONG }));
-        let opened = polly.events.iter().find(|event| event.what == EventKind::Opened).expect("the breaker opens");
+        let opened = polly.events.iter().find(|event| event.kind == EventKind::Opened).expect("the breaker opens");
         assert!((22_300_000..22_900_000).contains(&opened.at.0), "{opened:?}");
     }
 
     /// In the independent simulation neither backoff nor a budget of 10 % helps, and a budget of 5 % takes 468 s.
     #[test]
     fn backoff_only_delays_retries_and_budget_must_fit_capacity() {
-        let jitter = Settings { pause: RetryBackoff::Jitter, ..LONG };
+        let jitter = Settings { backoff: RetryBackoff::Jitter, ..LONG };
         assert_eq!((recovery_times(&jitter, N_RUNS).len(), closed_form(&jitter)), (0, Some(ClosedForm::Never)));
         let budget = |percent| Settings { budget_percent: Some(percent), end: Tick(790_000_000), ..LONG };
         assert_eq!((recovery_times(&budget(10), 10).len(), closed_form(&budget(10))), (0, Some(ClosedForm::Never)));
         let mean = Mean::from_samples(recovery_times(&budget(5), 10).into_iter()).expect("several runs");
-        assert!((mean.value - 468.0).abs() < mean.half, "{mean:?}");
-        let Some(ClosedForm::Back(predicted)) = closed_form(&budget(5)) else {
+        assert!((mean.value - 468.0).abs() < mean.half_width, "{mean:?}");
+        let Some(ClosedForm::Recovers(predicted)) = closed_form(&budget(5)) else {
             panic!("294 requests a second are within the capacity of 300")
         };
         assert!(mean.contains(predicted.0 as f64 / 1e6), "{predicted:?} against {mean:?}");
@@ -251,8 +252,8 @@ mod tests {
                 Mean::from_samples(efforts.iter().map(|effort| f64::from(effort.n_writes))).expect("enough samples");
             let until =
                 Mean::from_samples(efforts.iter().map(|effort| effort.until.0 as f64 / 1e6)).expect("enough samples");
-            assert!((n_writes.value - writes).abs() < n_writes.half + writes_half, "{backoff:?}: {n_writes:?}");
-            assert!((until.value - seconds).abs() < until.half + seconds_half + 0.05, "{backoff:?}: {until:?}");
+            assert!((n_writes.value - writes).abs() < n_writes.half_width + writes_half, "{backoff:?}: {n_writes:?}");
+            assert!((until.value - seconds).abs() < until.half_width + seconds_half + 0.05, "{backoff:?}: {until:?}");
             n_writes.value
         });
         assert!(2.0 * writes[2] < writes[1], "{writes:?}");

@@ -21,7 +21,7 @@
 //! anti-entropy. For [`Latency::Wan`], only replica 0 is in the coordinator's data centre;
 //! [`Samples::consistent_anywhere`] covers readers elsewhere.
 
-use super::confidence::Share;
+use super::confidence::Proportion;
 use super::latency::{Latency, Leg, REMOTE_MS};
 use super::quorum::N_MAX;
 use crate::decimal::Decimal;
@@ -94,7 +94,7 @@ pub struct Point {
     /// Δ, from the acknowledgement of the write to the start of the read.
     pub t_ms: f64,
     /// The trials that are consistent at this Δ.
-    pub consistent: Share,
+    pub consistent: Proportion,
 }
 
 /// Results published in the paper for one configuration.
@@ -123,8 +123,7 @@ impl Samples {
     }
 
     /// Returns whether these samples belong to the given distribution and seed.
-    #[doc(alias = "matches")]
-    pub fn is_of(&self, latency: Latency, seed: u64) -> bool {
+    pub fn matches(&self, latency: Latency, seed: u64) -> bool {
         (self.latency, self.seed) == (latency, seed)
     }
 
@@ -206,8 +205,7 @@ impl Samples {
 impl Samples {
     /// Evaluates the same trials for a reader in the data centre of r1, where r0 and all other replicas are remote.
     /// Returns `None` unless the latency is [`Latency::Wan`] and there are at least two replicas.
-    #[doc(alias = "remote_reader")]
-    pub fn evaluate_apart(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
+    pub fn evaluate_remote_reader(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
         let mut remote = Samples { replicas: self.replicas.iter().take(n.into()).cloned().collect(), ..*self };
         let [writers, readers, ..] = &mut remote.replicas[..] else { return None };
         if self.latency != Latency::Wan {
@@ -221,7 +219,7 @@ impl Samples {
     /// Returns the share of reads (0 to 1) that are consistent `t_ms` after the write if the reader is in a random data
     /// centre. `same` is the evaluation for a reader in the writer's data centre.
     pub fn consistent_anywhere(&self, same: &Evaluated, (n, r, w): (u8, u8, u8), t_ms: f64) -> Option<f64> {
-        let remote = self.evaluate_apart(n, r, w)?;
+        let remote = self.evaluate_remote_reader(n, r, w)?;
         let [same, remote] = [same, &remote].map(|trials| trials.consistent_at(t_ms).value().up);
         Some((same + f64::from(n - 1) * remote) / f64::from(n))
     }
@@ -322,7 +320,7 @@ impl Evaluated {
 
     /// Returns the trials in which a read `t_ms` after the write's acknowledgement is consistent. Negative times count
     /// as 0.
-    pub fn consistent_at(&self, t_ms: f64) -> Share {
+    pub fn consistent_at(&self, t_ms: f64) -> Proportion {
         self.thresholds.up_to(self.n_trials, t_ms.max(0.0))
     }
 
@@ -387,9 +385,9 @@ impl SortedTimes {
     }
 
     /// Counts how many of `n` trials took at most `limit_ms`, which must not be negative.
-    fn up_to(&self, n: u32, limit_ms: f64) -> Share {
+    fn up_to(&self, n: u32, limit_ms: f64) -> Proportion {
         let longer = self.0.len() - self.0.partition_point(|value| f64::from(value.ms()) <= limit_ms);
-        Share { hits: n - longer as u32, trials: n }
+        Proportion { hits: n - longer as u32, trials: n }
     }
 
     /// Returns a quantile of `n` trials, with a confidence interval from order statistics.
@@ -486,7 +484,7 @@ mod tests {
                     let result = samples.evaluate(n, r, w).expect("there are trials");
                     assert_eq!(
                         result.consistent_at(0.0),
-                        Share { hits: 1_000, trials: 1_000 },
+                        Proportion { hits: 1_000, trials: 1_000 },
                         "{latency} {n} {r} {w}"
                     );
                     assert_eq!(result.t_visible(1000).value_ms, 0.0);
@@ -592,7 +590,7 @@ mod tests {
         assert!(incremental.grow(9, 10_000, u32::MAX));
         assert_eq!(three, incremental.evaluate(3, 1, 2), "the first replicas keep their samples");
         assert_ne!(three, Some(evaluate(Latency::LnkdDisk, 9, 10_000, (3, 1, 2))));
-        assert!(incremental.is_of(Latency::LnkdDisk, 8) && !incremental.is_of(Latency::LnkdDisk, 9));
+        assert!(incremental.matches(Latency::LnkdDisk, 8) && !incremental.matches(Latency::LnkdDisk, 9));
         assert!(!Samples::new(UNIFORM, 1).grow(9, 2, 0), "a zero budget leaves the samples incomplete");
     }
 

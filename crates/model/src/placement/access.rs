@@ -59,8 +59,7 @@ pub struct Traffic {
 }
 
 /// Returns the part of a key before its first `/`, or the whole key. This is the partition key of a compound key.
-#[doc(alias = "partition_key")]
-pub fn first_part(key: &[u8]) -> &[u8] {
+pub fn partition_key(key: &[u8]) -> &[u8] {
     key.iter().position(|&byte| byte == b'/').map_or(key, |end| &key[..end])
 }
 
@@ -95,8 +94,8 @@ pub fn traffic(access: Access, kind: Option<DataKind>, keys: Rc<Keys>, seed: u64
 /// Chooses the celebrity among `keys`, which must not be empty.
 fn choose_celebrity(kind: Option<DataKind>, keys: &Keys, order: &Shuffle) -> Celebrity {
     match kind {
-        Some(DataKind::Posts) => Celebrity::Name(first_part(keys.get(order.at(0) as usize)).to_vec()),
-        Some(DataKind::Sensors) => Celebrity::Name(first_part(keys.get(keys.len() - 1)).to_vec()),
+        Some(DataKind::Posts) => Celebrity::Name(partition_key(keys.get(order.at(0) as usize)).to_vec()),
+        Some(DataKind::Sensors) => Celebrity::Name(partition_key(keys.get(keys.len() - 1)).to_vec()),
         _ => Celebrity::At(order.at(0)),
     }
 }
@@ -324,7 +323,7 @@ mod tests {
             let hot: Vec<usize> = (0..keys.len()).filter(|&at| traffic.reads[at] + 1 >= most).collect();
             let reads: u64 = hot.iter().map(|&at| u64::from(traffic.reads[at])).sum();
             assert_eq!((reads, hot.len() == 1), (READS_A_DAY / 100 * 40, is_one_key), "{kind:?}");
-            let name = first_part(keys.get(hot[0]));
+            let name = partition_key(keys.get(hot[0]));
             assert!(hot.iter().all(|&at| has_first_part(keys.get(at), name)));
         }
     }
@@ -356,9 +355,9 @@ mod tests {
 
     #[test]
     fn names_match_the_whole_first_part() {
-        assert_eq!(first_part(b"user-0042/2026"), b"user-0042");
-        assert_eq!(first_part(b"anna"), b"anna");
-        assert_eq!(first_part(b"/x"), b"");
+        assert_eq!(partition_key(b"user-0042/2026"), b"user-0042");
+        assert_eq!(partition_key(b"anna"), b"anna");
+        assert_eq!(partition_key(b"/x"), b"");
         assert!(has_first_part(b"user-0042/2026", b"user-0042") && has_first_part(b"anna", b"anna"));
         assert!(!has_first_part(b"user-00421/2026", b"user-0042") && !has_first_part(b"ann", b"anna"));
     }

@@ -326,7 +326,7 @@ mod tests {
     use crate::placement::keys::Keys;
     use crate::placement::load::{Bytes, Data, loads};
     use crate::placement::salt::{Salting, salt};
-    use crate::placement::strategy::{Strategy, placer};
+    use crate::placement::strategy::{Strategy, partitioner};
 
     const KEY_SETS: [KeySet; 2] = [KeySet::Names, KeySet::Timestamps];
 
@@ -351,13 +351,13 @@ mod tests {
             let stored: Rc<Keys> = Rc::new(keys.keys().into_iter().collect());
             let writes = (0..N_KEYS).map(|other| if other == key { 76 } else { 4 }).collect();
             let traffic = Rc::new(Traffic { reads: vec![10; N_KEYS], writes });
-            let placer = Rc::new(placer(&stored, None, N_SERVERS as u32, 1));
+            let partitioner = Rc::new(partitioner(&stored, None, N_SERVERS as u32, 1));
             let data = Data { kind: None, keys: stored, traffic, bytes: Bytes::Each(1) };
-            let unsalted = run(loads(&data, placer.clone()));
+            let unsalted = run(loads(&data, partitioner.clone()));
             for n_sub_keys in 1..=SUB_KEYS_MAX {
                 let salting =
-                    Salting { n_hot: (n_sub_keys > 1).into(), m: n_sub_keys.into(), side: SaltPosition::Behind };
-                let salted = run(salt(&data, placer.clone(), salting, unsalted.clone()));
+                    Salting { n_hot: (n_sub_keys > 1).into(), m: n_sub_keys.into(), position: SaltPosition::Behind };
+                let salted = run(salt(&data, partitioner.clone(), salting, unsalted.clone()));
                 let expected =
                     salted.loads[Strategy::Hash as usize].shards.iter().map(|it| [it.keys, it.writes, it.reads]);
                 let servers = hashed(keys, Workload::HotKey { key, n_sub_keys }).servers;
@@ -371,7 +371,7 @@ mod tests {
     fn range_queries_match_the_model_of_large_runs() {
         let names = KeySet::Names.keys();
         let stored: Rc<Keys> = Rc::new(names.into_iter().collect());
-        let placer = Rc::new(placer(&stored, None, N_SERVERS as u32, 1));
+        let partitioner = Rc::new(partitioner(&stored, None, N_SERVERS as u32, 1));
         // The quartiles of the names are dev, gus and mia.
         let quartiles = Ranges::new(Axis::FirstLetter, [3, 6, 12]).expect("they rise");
         for (first, last) in (0..N_KEYS).flat_map(|first| (first..N_KEYS).map(move |last| (first, last))) {
@@ -379,11 +379,12 @@ mod tests {
                 true => Request::Point(names[first].into()),
                 false => Request::Range(names[first].into(), format!("{}!", names[last]).into()),
             };
-            let fan_outs = run(measure(request, stored.clone(), placer.clone()));
+            let fan_outs = run(measure(request, stored.clone(), partitioner.clone()));
             for (strategy, ranges) in [(Strategy::RangeAdapted, quartiles), (Strategy::Hash, Ranges::equal(Axis::Hash))]
             {
                 let fan_out = &fan_outs[strategy as usize];
-                let expected = [0, 1, 2, 3].map(|at| (fan_out.asked.contains(&at), fan_out.read[at as usize] as usize));
+                let expected =
+                    [0, 1, 2, 3].map(|at| (fan_out.queried.contains(&at), fan_out.read[at as usize] as usize));
                 let servers = place(KeySet::Names, ranges, Workload::RangeQuery([last, first])).servers;
                 assert_eq!(servers.map(|it| (it.is_queried, it.n_matches)), expected, "{strategy:?} {first} {last}");
             }

@@ -16,9 +16,9 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::access::first_part;
+use super::access::partition_key;
 use super::keys::Keys;
-use super::strategy::{Nodes, Placer, Strategy};
+use super::strategy::{Nodes, Partitioner, Strategy};
 use super::timestamps::{self, WEEK_S, write_digits};
 use crate::job::Job;
 
@@ -43,8 +43,7 @@ pub struct FanOut {
     /// The strategy.
     pub strategy: Strategy,
     /// The queried shards, which are contiguous.
-    #[doc(alias = "queried")]
-    pub asked: Range<u32>,
+    pub queried: Range<u32>,
     /// Number of keys read by each shard, including those not queried.
     pub read: Vec<u32>,
     /// Number of keys returned to the client.
@@ -83,7 +82,7 @@ impl Request {
             Request::Point(_) => true,
             Request::Next(..) => false,
             Request::Range(from, to) => {
-                let name = first_part(from);
+                let name = partition_key(from);
                 name.len() < from.len() && *to <= [name, b"0"].concat()
             }
         }
@@ -100,20 +99,20 @@ impl FanOut {
     pub fn n_nodes(&self, nodes: &Nodes) -> usize {
         let is_queried = |node: &usize| {
             let shards = nodes.shards_of(*node, self.read.len() as u32);
-            shards.start.max(self.asked.start) < shards.end.min(self.asked.end)
+            shards.start.max(self.queried.start) < shards.end.min(self.queried.end)
         };
         (0..nodes.n()).filter(is_queried).count()
     }
 }
 
 /// Starts a job that measures a request's fan-out, at one unit of work per key and five more per match.
-pub fn measure(request: Request, keys: Rc<Keys>, placer: Rc<Placer>) -> FanOutJob {
+pub fn measure(request: Request, keys: Rc<Keys>, partitioner: Rc<Partitioner>) -> FanOutJob {
     let request = match request {
         Request::Next(from, n) => Request::Next(from, n.clamp(1, N_NEXT_MAX)),
         other => other,
     };
-    let read = Strategy::ALL.map(|_| vec![0; placer.n_shards() as usize]);
-    FanOutJob { request, keys, placer, read, first: Vec::new(), n_found: 0, at: 0 }
+    let read = Strategy::ALL.map(|_| vec![0; partitioner.n_shards() as usize]);
+    FanOutJob { request, keys, partitioner, read, first: Vec::new(), n_found: 0, at: 0 }
 }
 
 /// Resumable job that measures fan-out under all strategies.
@@ -121,7 +120,7 @@ pub fn measure(request: Request, keys: Rc<Keys>, placer: Rc<Placer>) -> FanOutJo
 pub struct FanOutJob {
     request: Request,
     keys: Rc<Keys>,
-    placer: Rc<Placer>,
+    partitioner: Rc<Partitioner>,
     read: [Vec<u32>; 5],
     /// Indices of the smallest matching keys for [`Request::Next`], sorted by key.
     first: Vec<u32>,
@@ -156,7 +155,7 @@ impl FanOutJob {
     fn record_match(&mut self, at: u32) {
         let n_max = if let Request::Next(_, n) = self.request { n.into() } else { u32::MAX };
         self.n_found += 1;
-        for (read, shard) in self.read.iter_mut().zip(self.placer.shards_of(at, self.keys.get(at as usize))) {
+        for (read, shard) in self.read.iter_mut().zip(self.partitioner.shards_of(at, self.keys.get(at as usize))) {
             let n = &mut read[shard as usize];
             *n = (*n + 1).min(n_max);
         }
@@ -173,25 +172,25 @@ impl FanOutJob {
     }
 
     fn fan_out(&mut self, strategy: Strategy) -> FanOut {
-        let asked = self.queried_shards(strategy);
+        let queried = self.queried_shards(strategy);
         let mut read = std::mem::take(&mut self.read[strategy as usize]);
         if !matches!(self.request, Request::Next(..)) {
-            return FanOut { strategy, asked, read, n_returned: self.n_found };
+            return FanOut { strategy, queried, read, n_returned: self.n_found };
         }
 
         if is_by_range(strategy) {
             // Shards are queried in turn, so each reads only the keys that are still missing.
-            read = vec![0; self.placer.n_shards() as usize];
+            read = vec![0; self.partitioner.n_shards() as usize];
             for &at in &self.first {
-                read[self.placer.shard_of(strategy, 0, self.keys.get(at as usize)) as usize] += 1;
+                read[self.partitioner.shard_of(strategy, 0, self.keys.get(at as usize)) as usize] += 1;
             }
         }
-        FanOut { strategy, asked, read, n_returned: self.first.len() as u32 }
+        FanOut { strategy, queried, read, n_returned: self.first.len() as u32 }
     }
 
     fn queried_shards(&self, strategy: Strategy) -> Range<u32> {
-        let n_shards = self.placer.n_shards();
-        let shard_of = |key: &[u8]| self.placer.shard_of(strategy, 0, key);
+        let n_shards = self.partitioner.n_shards();
+        let shard_of = |key: &[u8]| self.partitioner.shard_of(strategy, 0, key);
         let has_known_shard = strategy == Strategy::Compound && self.request.has_one_partition_key();
 
         match &self.request {
@@ -212,8 +211,9 @@ impl FanOutJob {
 
     /// Returns the shards that overlap a range. Even an empty range queries one.
     fn between(&self, strategy: Strategy, from: &[u8], to: &[u8]) -> Range<u32> {
-        let first = self.placer.shard_of(strategy, 0, from);
-        let boundaries = self.placer.boundaries(strategy).map_or(0, |keys| keys.iter().filter(|key| *key < to).count());
+        let first = self.partitioner.shard_of(strategy, 0, from);
+        let boundaries =
+            self.partitioner.boundaries(strategy).map_or(0, |keys| keys.iter().filter(|key| *key < to).count());
         first..(boundaries as u32).max(first) + 1
     }
 }
@@ -227,22 +227,22 @@ mod tests {
     use super::*;
     use crate::job::run;
     use crate::placement::dataset::{DataKind, Dataset, generate, poster};
-    use crate::placement::strategy::placer;
+    use crate::placement::strategy::partitioner;
     use crate::placement::timestamps::DAY_S;
     use expect_test::{Expect, expect};
 
     /// Formats, per strategy, the shards and nodes queried, the shards with matches, and the keys read and returned.
     fn fan_out_lines(kind: DataKind, n: u32, request: Request) -> String {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed: 1 })));
-        let placer = Rc::new(placer(&keys, Some(kind), 64, 1));
+        let partitioner = Rc::new(partitioner(&keys, Some(kind), 64, 1));
         let nodes = Nodes::equal(8);
         let line = |fan_out: &FanOut| {
-            let queried = format!("{} shards on {} nodes", fan_out.asked.len(), fan_out.n_nodes(&nodes));
+            let queried = format!("{} shards on {} nodes", fan_out.queried.len(), fan_out.n_nodes(&nodes));
             let n_shards_with_keys = fan_out.read.iter().filter(|&&n| n > 0).count();
             let counts = (n_shards_with_keys, fan_out.n_read(), fan_out.n_returned);
             format!("{:?}: {queried}, {} have {}, {} returned\n", fan_out.strategy, counts.0, counts.1, counts.2)
         };
-        run(measure(request, keys, placer)).iter().map(line).collect()
+        run(measure(request, keys, partitioner)).iter().map(line).collect()
     }
 
     fn check(kind: DataKind, request: Request, expect: Expect) {

@@ -79,9 +79,7 @@ pub struct BadRow {
     pub line: u32,
     /// The start of the row's text.
     pub text: String,
-    /// The error.
-    #[doc(alias = "error")]
-    pub fault: RowError,
+    pub error: RowError,
 }
 
 /// Reason why a row was skipped. Its message suggests a fix.
@@ -251,7 +249,7 @@ impl Reader {
         }
         let n_max = (ROW_BYTES_MAX - self.row.len()).min(BYTES_MAX.saturating_sub(self.n_bytes)).min(bytes.len());
         let is_lines = layout.format == Format::Lines;
-        let has_meaning = |byte: u8| matches!(byte, b'"' | b'\\') || byte == layout.comma;
+        let has_meaning = |byte: u8| matches!(byte, b'"' | b'\\') || byte == layout.separator;
         let is_plain = |byte: u8| !matches!(byte, b'\n' | b'\r') && (is_lines || !has_meaning(byte));
         bytes[..n_max].iter().position(|&byte| !is_plain(byte)).unwrap_or(n_max)
     }
@@ -338,7 +336,8 @@ impl Reader {
     /// Parses a complete row.
     fn parse_row(&mut self, row: &[u8]) {
         // Spreadsheets export blank rows as bare separators.
-        let separator = self.layout.filter(|layout| layout.format != Format::Lines).map_or(b' ', |layout| layout.comma);
+        let separator =
+            self.layout.filter(|layout| layout.format != Format::Lines).map_or(b' ', |layout| layout.separator);
         let is_blank = row.iter().all(|byte| byte.is_ascii_whitespace() || *byte == separator);
         if is_blank || self.row_line <= self.n_skipped_lines {
             return;
@@ -369,7 +368,7 @@ impl Reader {
             if text.len() < row.len() {
                 text.push('…');
             }
-            self.imported.bad.push(BadRow { line, text, fault: error });
+            self.imported.bad.push(BadRow { line, text, error });
         }
     }
 
@@ -500,8 +499,7 @@ const BYTES_COLUMN: usize = 2;
 pub struct Layout {
     pub format: Format,
     /// The field separator.
-    #[doc(alias = "separator")]
-    pub comma: u8,
+    pub separator: u8,
     pub n_fields: usize,
     /// The column of the key.
     pub key: usize,
@@ -511,10 +509,11 @@ pub struct Layout {
 
 impl Layout {
     /// Each line is a key.
-    pub const LINES: Layout = Layout { format: Format::Lines, comma: b',', n_fields: 1, key: 0, numbers: [None; 3] };
+    pub const LINES: Layout =
+        Layout { format: Format::Lines, separator: b',', n_fields: 1, key: 0, numbers: [None; 3] };
 
     fn dialect(self) -> CsvDialect {
-        dialect(self.comma)
+        dialect(self.separator)
     }
 
     /// Detects the layout from the first row.
@@ -534,7 +533,7 @@ impl Layout {
         let numbers = NUMBERS.map(column);
         let is_other = |name: &[u8]| !NUMBERS.iter().any(|number| number.as_bytes() == name);
         let key = column("key").or_else(|| names.iter().position(|name| is_other(name)));
-        let table = Layout { format: Format::TableWithHeader, comma: separator, n_fields, key: key?, numbers };
+        let table = Layout { format: Format::TableWithHeader, separator, n_fields, key: key?, numbers };
         if column("key").is_some() || numbers.iter().any(Option::is_some) {
             return Some(table);
         }
@@ -556,7 +555,7 @@ fn parse_number_field(field: &[u8], layout: Layout, column_index: usize) -> Resu
     }
     let text = if unquoted.is_empty() { field } else { &unquoted };
 
-    parse_number(text, layout.comma).ok_or_else(|| {
+    parse_number(text, layout.separator).ok_or_else(|| {
         let start = String::from_utf8_lossy(text).chars().take(QUOTED_CHARS_MAX).collect();
         RowError::NotANumber(NUMBERS[column_index], start)
     })
@@ -611,7 +610,7 @@ mod tests {
         let mut lines = vec![format!("{:?}", imported.format)];
         let keys = imported.keys.iter().enumerate();
         lines.extend(keys.map(|(at, key)| format!("{:?}{}", String::from_utf8_lossy(key), numbers(at).concat())));
-        lines.extend(imported.bad.iter().map(|bad| format!("line {}, `{}`: {}", bad.line, bad.text, bad.fault)));
+        lines.extend(imported.bad.iter().map(|bad| format!("line {}, `{}`: {}", bad.line, bad.text, bad.error)));
         let counts = (imported.n_rows, imported.n_bad, imported.n_duplicates);
         lines.push(format!("{} rows, {} bad, {} again", counts.0, counts.1, counts.2));
         lines.join("\n") + "\n"
@@ -820,7 +819,7 @@ mod tests {
         let mut reader = Reader::new(0);
         reader.feed(b"a\nb\nc\n");
         let imported = reader.finish();
-        assert_eq!((imported.keys.len(), &imported.bad[0].fault, imported.n_bad), (1, &RowError::ManyKeys, 2));
+        assert_eq!((imported.keys.len(), &imported.bad[0].error, imported.n_bad), (1, &RowError::ManyKeys, 2));
 
         let row = [b'x'; 99].as_slice();
         let mut reader = Reader::new(BYTES_MAX);
@@ -828,6 +827,6 @@ mod tests {
         reader.feed(b"more\nand more");
         let imported = reader.finish();
         assert_eq!((imported.keys.len(), imported.n_duplicates, imported.n_bad), (1, BYTES_MAX as u32 / 100 - 1, 1));
-        assert_eq!((imported.bad[0].line, &imported.bad[0].fault), (BYTES_MAX as u32 / 100 + 1, &RowError::LargeFile));
+        assert_eq!((imported.bad[0].line, &imported.bad[0].error), (BYTES_MAX as u32 / 100 + 1, &RowError::LargeFile));
     }
 }

@@ -15,7 +15,7 @@ use std::rc::Rc;
 use super::access::Traffic;
 use super::dataset::DataKind;
 use super::keys::Keys;
-use super::strategy::{Nodes, Placer, Strategy};
+use super::strategy::{Nodes, Partitioner, Strategy};
 use crate::job::Job;
 use crate::maths::load_skew;
 
@@ -39,11 +39,9 @@ pub struct NodeLoad {
     /// The load of the node's own shards.
     pub own: Load,
     /// Reads that the node receives: those for its own keys, or all of them under random placement.
-    #[doc(alias = "reads_received")]
-    pub reads_asked: u64,
+    pub reads_received: u64,
     /// Writes that the node receives.
-    #[doc(alias = "writes_received")]
-    pub writes_asked: u64,
+    pub writes_received: u64,
 }
 
 /// Record sizes, in bytes.
@@ -123,9 +121,9 @@ impl ShardLoads {
         let load = |node: usize| {
             let shards = nodes.shards_of(node, self.shards.len() as u32);
             let own = sum(&self.shards[shards.start as usize..shards.end as usize]);
-            let reads_asked = if is_broadcast { total.reads } else { own.reads };
-            let writes_asked = if is_broadcast && !self.is_appended { total.writes } else { own.writes };
-            NodeLoad { own, reads_asked, writes_asked }
+            let reads_received = if is_broadcast { total.reads } else { own.reads };
+            let writes_received = if is_broadcast && !self.is_appended { total.writes } else { own.writes };
+            NodeLoad { own, reads_received, writes_received }
         };
         (0..nodes.n()).map(load).collect()
     }
@@ -155,19 +153,19 @@ pub fn skew(loads: &[u64], nodes: &Nodes) -> Skew {
 }
 
 /// Starts a job that assigns all keys to shards under every strategy, at about five units of work per key.
-pub fn loads(data: &Data, placer: Rc<Placer>) -> LoadJob {
+pub fn loads(data: &Data, partitioner: Rc<Partitioner>) -> LoadJob {
     let shards = |strategy| {
-        let shards = vec![Load::default(); placer.n_shards() as usize];
+        let shards = vec![Load::default(); partitioner.n_shards() as usize];
         ShardLoads { strategy, shards, is_appended: data.kind.is_some_and(DataKind::is_appended) }
     };
-    LoadJob { data: data.clone(), loads: Strategy::ALL.map(shards).into(), placer, at: 0 }
+    LoadJob { data: data.clone(), loads: Strategy::ALL.map(shards).into(), partitioner, at: 0 }
 }
 
 /// Resumable job that sums the load of each shard.
 #[derive(Debug)]
 pub struct LoadJob {
     data: Data,
-    placer: Rc<Placer>,
+    partitioner: Rc<Partitioner>,
     loads: Vec<ShardLoads>,
     at: u32,
 }
@@ -192,7 +190,7 @@ impl Job for LoadJob {
 impl LoadJob {
     fn place(&mut self, at: u32) {
         let load = self.data.load(at);
-        let shards = self.placer.shards_of(at, self.data.keys.get(at as usize));
+        let shards = self.partitioner.shards_of(at, self.data.keys.get(at as usize));
         for (loads, shard) in self.loads.iter_mut().zip(shards) {
             loads.shards[shard as usize] += load;
         }
@@ -219,7 +217,7 @@ mod tests {
     use crate::job::run;
     use crate::placement::access::{Access, READS_A_DAY, WRITES_A_DAY, traffic};
     use crate::placement::dataset::{Dataset, generate};
-    use crate::placement::strategy::placer;
+    use crate::placement::strategy::partitioner;
 
     fn data(kind: DataKind, n: u32, access: Access) -> Data {
         let keys = Rc::new(run(generate(Dataset { kind, n, seed: 1 })));
@@ -228,7 +226,7 @@ mod tests {
     }
 
     fn placed(data: &Data, n_shards: u32) -> Vec<ShardLoads> {
-        run(loads(data, Rc::new(placer(&data.keys, data.kind, n_shards, 1))))
+        run(loads(data, Rc::new(partitioner(&data.keys, data.kind, n_shards, 1))))
     }
 
     #[test]
@@ -256,9 +254,9 @@ mod tests {
                 for load in loads.per_node(&Nodes::equal(4)) {
                     let is_random = loads.strategy == Strategy::Random;
                     let expect = if is_random { READS_A_DAY } else { load.own.reads };
-                    assert_eq!(load.reads_asked, expect);
+                    assert_eq!(load.reads_received, expect);
                     let is_broadcast = is_random && !kind.is_appended();
-                    assert_eq!(load.writes_asked, if is_broadcast { WRITES_A_DAY } else { load.own.writes });
+                    assert_eq!(load.writes_received, if is_broadcast { WRITES_A_DAY } else { load.own.writes });
                 }
             }
         }
@@ -294,7 +292,7 @@ mod tests {
     #[test]
     fn loads_are_independent_of_slicing() {
         let data = data(DataKind::Names, 3000, Access::Uniform);
-        let mut job = loads(&data, Rc::new(placer(&data.keys, data.kind, 16, 1)));
+        let mut job = loads(&data, Rc::new(partitioner(&data.keys, data.kind, 16, 1)));
         let sliced = loop {
             if let Some(loads) = job.advance(777) {
                 break loads;

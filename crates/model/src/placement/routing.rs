@@ -102,8 +102,7 @@ pub struct RoutingStats {
     /// Total hops of the successful requests.
     pub n_hops: u32,
     /// Requests that were first sent to a former owner.
-    #[doc(alias = "misrouted")]
-    pub n_wrong: u32,
+    pub n_misrouted: u32,
     pub n_failed: u32,
 }
 
@@ -111,7 +110,7 @@ impl RoutingStats {
     fn add(&mut self, other: RoutingStats) {
         self.n_requests += other.n_requests;
         self.n_hops += other.n_hops;
-        self.n_wrong += other.n_wrong;
+        self.n_misrouted += other.n_misrouted;
         self.n_failed += other.n_failed;
     }
 
@@ -123,7 +122,7 @@ impl RoutingStats {
 
     /// Returns the misrouted requests per hundred thousand.
     pub fn wrong_milli_percent(&self) -> u32 {
-        (u64::from(self.n_wrong) * 100_000).checked_div(u64::from(self.n_requests)).unwrap_or(0) as u32
+        (u64::from(self.n_misrouted) * 100_000).checked_div(u64::from(self.n_requests)).unwrap_or(0) as u32
     }
 }
 
@@ -152,7 +151,7 @@ impl RoutingOutcome {
         let mut hash = Fnv1a::default();
         for stats in &self.seconds {
             hash.word(u64::from(stats.n_requests) << 32 | u64::from(stats.n_hops));
-            hash.word(u64::from(stats.n_wrong) << 32 | u64::from(stats.n_failed));
+            hash.word(u64::from(stats.n_misrouted) << 32 | u64::from(stats.n_failed));
         }
         hash.word(u64::from(self.n_table_reads));
         base32_id(hash.finalize())
@@ -161,7 +160,7 @@ impl RoutingOutcome {
 
 /// Runs the simulation.
 pub fn run(settings: &Routing) -> RoutingOutcome {
-    let mut world = World::new(settings);
+    let mut world = Simulator::new(settings);
     let requests = u32::from(settings.requests_per_s);
     let mut seconds = Vec::with_capacity(DURATION_S as usize);
     for second in 0..DURATION_S {
@@ -194,7 +193,7 @@ struct RoutingTable {
     phase_ms: u32,
 }
 
-struct World<'a> {
+struct Simulator<'a> {
     settings: &'a Routing,
     now_ms: u32,
     owners: Vec<u16>,
@@ -215,8 +214,8 @@ fn random_below(rng: &mut SimRng, limit: u16) -> u16 {
     (((rng.next_u64() >> 32) * u64::from(limit)) >> 32) as u16
 }
 
-impl<'a> World<'a> {
-    fn new(settings: &'a Routing) -> World<'a> {
+impl<'a> Simulator<'a> {
+    fn new(settings: &'a Routing) -> Simulator<'a> {
         let owners: Vec<u16> = (0..settings.n_shards).map(|shard| shard % settings.n_nodes).collect();
         let mut phases = stream(settings.seed, "routing", "phases");
         let period_ms = u64::from(settings.refresh_s.max(1)) * 1_000;
@@ -225,7 +224,7 @@ impl<'a> World<'a> {
             RoutingTable { owners: owners.clone(), n_applied: 0, phase_ms }
         };
         let next_move_ms = if settings.moves_per_min == 0 { u32::MAX } else { MOVES_FROM_S * 1_000 };
-        World {
+        Simulator {
             settings,
             now_ms: 0,
             moves: Vec::new(),
@@ -287,13 +286,13 @@ impl<'a> World<'a> {
         if is_misrouted && self.settings.on_wrong_node == OnWrongNode::Error {
             self.n_reads_after_errors += 1;
             self.refresh(caller, self.now_ms);
-            return RoutingStats { n_requests: 1, n_hops: 0, n_wrong: 1, n_failed: 1 };
+            return RoutingStats { n_requests: 1, n_hops: 0, n_misrouted: 1, n_failed: 1 };
         }
         if is_misrouted {
             n_hops += self.follow_moves(caller, shard, target);
         }
         self.by_hops[(n_hops as usize).min(HOPS_MAX)] += 1;
-        RoutingStats { n_requests: 1, n_hops, n_wrong: u32::from(is_misrouted), n_failed: 0 }
+        RoutingStats { n_requests: 1, n_hops, n_misrouted: u32::from(is_misrouted), n_failed: 0 }
     }
 
     /// Follows a shard from a former owner to the current one, and returns the extra hops.

@@ -20,10 +20,10 @@
 
 use std::rc::Rc;
 
-use super::access::first_part;
+use super::access::partition_key;
 use super::dataset::{DataKind, N_POSTERS_MAX, N_SENSORS, poster};
 use super::load::{Data, Load, ShardLoads};
-use super::strategy::Placer;
+use super::strategy::Partitioner;
 use super::timestamps::write_digits;
 use crate::job::Job;
 
@@ -43,8 +43,7 @@ pub struct Salting {
     /// Number of sub-names per name, from 2 to [`M_MAX`].
     pub m: u16,
     /// Position of the salt.
-    #[doc(alias = "position")]
-    pub side: SaltPosition,
+    pub position: SaltPosition,
 }
 
 /// Position of the salt: suffix or prefix.
@@ -94,7 +93,7 @@ pub fn sub_key(key: &[u8], name: &[u8], number: u16, position: SaltPosition) -> 
 
 /// Starts a job that salts the hottest names, given the unsalted `loads`. Takes one unit of work per key and five per
 /// sub-name.
-pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardLoads>) -> SaltJob {
+pub fn salt(data: &Data, partitioner: Rc<Partitioner>, salting: Salting, loads: Vec<ShardLoads>) -> SaltJob {
     let n = data.keys.len();
     let grouping = Grouping::for_kind(data.kind);
     let request_counts = if grouping == Grouping::Posters { vec![0; N_POSTERS_MAX as usize] } else { Vec::new() };
@@ -102,7 +101,7 @@ pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardL
     let phase = if n == 0 || salting.n_hot == 0 { SaltPhase::Done } else { SaltPhase::Rank };
     SaltJob {
         data: data.clone(),
-        placer,
+        partitioner,
         salting,
         grouping,
         request_counts,
@@ -119,7 +118,7 @@ pub fn salt(data: &Data, placer: Rc<Placer>, salting: Salting, loads: Vec<ShardL
 #[derive(Debug)]
 pub struct SaltJob {
     data: Data,
-    placer: Rc<Placer>,
+    partitioner: Rc<Partitioner>,
     salting: Salting,
     grouping: Grouping,
     /// Requests per posting user, accumulated separately because a user's keys are not adjacent.
@@ -172,7 +171,7 @@ impl Grouping {
     }
 
     fn name(self, key: &[u8]) -> &[u8] {
-        if self == Grouping::Keys { key } else { first_part(key) }
+        if self == Grouping::Keys { key } else { partition_key(key) }
     }
 }
 
@@ -281,7 +280,7 @@ impl SaltJob {
         let turn = (hot.load.keys % u64::from(m)) as u16;
         hot.load += load;
 
-        for (loads, shard) in self.loads.iter_mut().zip(self.placer.shards_of(at, key)) {
+        for (loads, shard) in self.loads.iter_mut().zip(self.partitioner.shards_of(at, key)) {
             loads.shards[shard as usize] -= load;
         }
         for number in 0..m {
@@ -293,11 +292,11 @@ impl SaltJob {
             } else {
                 Load { reads: load.reads, ..Load::default() }
             };
-            let sub_key = sub_key(key, name, number, self.salting.side);
+            let sub_key = sub_key(key, name, number, self.salting.position);
             // Random placement depends on the key's index, so give each sub-key its own index beyond those of the real
             // keys.
             let sub_index = at + (u32::from(number) + 1) * self.data.keys.len() as u32;
-            for (loads, shard) in self.loads.iter_mut().zip(self.placer.shards_of(sub_index, &sub_key)) {
+            for (loads, shard) in self.loads.iter_mut().zip(self.partitioner.shards_of(sub_index, &sub_key)) {
                 loads.shards[shard as usize] += part;
             }
         }
@@ -320,20 +319,20 @@ mod tests {
     use crate::placement::access::{Access, traffic};
     use crate::placement::dataset::{Dataset, generate};
     use crate::placement::load::{Bytes, loads};
-    use crate::placement::strategy::{Strategy, placer};
+    use crate::placement::strategy::{Strategy, partitioner};
 
-    fn data(kind: DataKind, access: Access) -> (Data, Rc<Placer>, Vec<ShardLoads>) {
+    fn data(kind: DataKind, access: Access) -> (Data, Rc<Partitioner>, Vec<ShardLoads>) {
         let keys = Rc::new(run(generate(Dataset { kind, n: 20_000, seed: 1 })));
         let traffic = Rc::new(run(traffic(access, Some(kind), keys.clone(), 1)));
         let data = Data { kind: Some(kind), keys, traffic, bytes: Bytes::Each(kind.record_bytes()) };
-        let placer = Rc::new(placer(&data.keys, data.kind, 64, 1));
-        let loads = run(loads(&data, placer.clone()));
-        (data, placer, loads)
+        let partitioner = Rc::new(partitioner(&data.keys, data.kind, 64, 1));
+        let loads = run(loads(&data, partitioner.clone()));
+        (data, partitioner, loads)
     }
 
     fn salted(kind: DataKind, access: Access, salting: Salting) -> (Vec<ShardLoads>, Salted) {
-        let (data, placer, loads) = data(kind, access);
-        (loads.clone(), run(salt(&data, placer, salting, loads)))
+        let (data, partitioner, loads) = data(kind, access);
+        (loads.clone(), run(salt(&data, partitioner, salting, loads)))
     }
 
     const CELEBRITY: Access = Access::Celebrity { percent: 40 };
@@ -347,7 +346,7 @@ mod tests {
     fn salting_preserves_writes_and_bytes_and_multiplies_reads() {
         for kind in DataKind::ALL {
             for (n_hot, m) in [(1, 2), (1, 100), (7, 10), (100, 3)] {
-                let (before, after) = salted(kind, CELEBRITY, Salting { n_hot, m, side: SaltPosition::Behind });
+                let (before, after) = salted(kind, CELEBRITY, Salting { n_hot, m, position: SaltPosition::Behind });
                 assert!(after.hot.len() <= usize::from(n_hot) && !after.hot.is_empty());
                 let mut hot = Load::default();
                 after.hot.iter().for_each(|name| hot += name.load);
@@ -365,7 +364,7 @@ mod tests {
     #[test]
     fn salting_a_celebrity_spreads_the_writes_over_hashed_shards() {
         let (before, after) =
-            salted(DataKind::Users, CELEBRITY, Salting { n_hot: 1, m: 100, side: SaltPosition::Behind });
+            salted(DataKind::Users, CELEBRITY, Salting { n_hot: 1, m: 100, position: SaltPosition::Behind });
         let writes = |load: &Load| load.writes;
         let (hot, cool) =
             (max_shard_load(&before, Strategy::Hash, writes), max_shard_load(&after.loads, Strategy::Hash, writes));
@@ -375,11 +374,11 @@ mod tests {
 
     #[test]
     fn salting_does_not_help_range_partitioning() {
-        for side in [SaltPosition::Behind, SaltPosition::InFront] {
-            let (_, after) = salted(DataKind::Names, CELEBRITY, Salting { n_hot: 1, m: 100, side });
+        for position in [SaltPosition::Behind, SaltPosition::InFront] {
+            let (_, after) = salted(DataKind::Names, CELEBRITY, Salting { n_hot: 1, m: 100, position });
             for strategy in [Strategy::RangeFixed, Strategy::RangeAdapted] {
                 let writes = max_shard_load(&after.loads, strategy, |load| load.writes);
-                assert!(writes > 40_000_000, "{side:?}, {strategy:?}: {writes}");
+                assert!(writes > 40_000_000, "{position:?}, {strategy:?}: {writes}");
             }
         }
     }
@@ -387,7 +386,7 @@ mod tests {
     #[test]
     fn posts_of_a_celebrity_are_spread_whole() {
         let (before, after) =
-            salted(DataKind::Posts, CELEBRITY, Salting { n_hot: 1, m: 50, side: SaltPosition::Behind });
+            salted(DataKind::Posts, CELEBRITY, Salting { n_hot: 1, m: 50, position: SaltPosition::Behind });
         let writes = |load: &Load| load.writes;
         let (hot, cool) = (
             max_shard_load(&before, Strategy::Compound, writes),
@@ -400,8 +399,8 @@ mod tests {
     #[test]
     fn hottest_names_have_the_most_requests() {
         let access = Access::Zipf { exponent_hundredths: 100 };
-        let (data, placer, loads) = data(DataKind::Users, access);
-        let after = run(salt(&data, placer, Salting { n_hot: 20, m: 2, side: SaltPosition::Behind }, loads));
+        let (data, partitioner, loads) = data(DataKind::Users, access);
+        let after = run(salt(&data, partitioner, Salting { n_hot: 20, m: 2, position: SaltPosition::Behind }, loads));
         let request_counts: Vec<u64> = after.hot.iter().map(|hot| hot.load.reads + hot.load.writes).collect();
         let requests = |at: usize| u64::from(data.traffic.reads[at]) + u64::from(data.traffic.writes[at]);
         let mut all: Vec<u64> = (0..data.keys.len()).map(requests).collect();
@@ -411,7 +410,8 @@ mod tests {
 
     #[test]
     fn sensor_readings_are_salted_by_timestamp() {
-        let (_, after) = salted(DataKind::Sensors, CELEBRITY, Salting { n_hot: 1, m: 4, side: SaltPosition::InFront });
+        let (_, after) =
+            salted(DataKind::Sensors, CELEBRITY, Salting { n_hot: 1, m: 4, position: SaltPosition::InFront });
         assert_eq!((after.hot[0].name.as_slice(), after.hot[0].load.keys), (b"2026-05-01T02:46:30".as_slice(), 20));
     }
 
@@ -425,23 +425,23 @@ mod tests {
     #[test]
     fn result_is_independent_of_slicing() {
         for kind in DataKind::ALL {
-            let (data, placer, loads) = data(kind, CELEBRITY);
-            let salting = Salting { n_hot: 5, m: 10, side: SaltPosition::Behind };
-            let mut job = salt(&data, placer.clone(), salting, loads.clone());
+            let (data, partitioner, loads) = data(kind, CELEBRITY);
+            let salting = Salting { n_hot: 5, m: 10, position: SaltPosition::Behind };
+            let mut job = salt(&data, partitioner.clone(), salting, loads.clone());
             let sliced = loop {
                 if let Some(salted) = job.advance(1234) {
                     break salted;
                 }
                 assert!(job.done_permille() < 1000);
             };
-            assert_eq!(sliced, run(salt(&data, placer, salting, loads)), "{kind:?}");
+            assert_eq!(sliced, run(salt(&data, partitioner, salting, loads)), "{kind:?}");
         }
     }
 
     #[test]
     fn salting_no_names_changes_nothing() {
         let (before, after) =
-            salted(DataKind::Users, CELEBRITY, Salting { n_hot: 0, m: 10, side: SaltPosition::Behind });
+            salted(DataKind::Users, CELEBRITY, Salting { n_hot: 0, m: 10, position: SaltPosition::Behind });
         assert_eq!((after.hot.len(), after.loads), (0, before));
     }
 }

@@ -108,10 +108,9 @@ impl KeySpace {
 }
 
 /// Maps keys to shards under every strategy, for one number of shards.
-#[doc(alias = "partitioner")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Placer {
+pub struct Partitioner {
     n_shards: u32,
     fixed: Boundaries,
     adapted: Boundaries,
@@ -119,7 +118,7 @@ pub struct Placer {
     random: u64,
 }
 
-impl Placer {
+impl Partitioner {
     /// Returns the number of shards.
     pub fn n_shards(&self) -> u32 {
         self.n_shards
@@ -235,14 +234,14 @@ fn word(key: &[u8], from: usize) -> u64 {
     u64::from_be_bytes(bytes)
 }
 
-/// Builds a [`Placer`] for these keys; `kind` is `None` for imported keys.
+/// Builds a [`Partitioner`] for these keys; `kind` is `None` for imported keys.
 ///
 /// This is not a resumable job, since it sorts only a sample of bounded size.
-pub fn placer(keys: &Keys, kind: Option<DataKind>, n_shards: u32, seed: u64) -> Placer {
+pub fn partitioner(keys: &Keys, kind: Option<DataKind>, n_shards: u32, seed: u64) -> Partitioner {
     let n_shards = n_shards.clamp(1, N_SHARDS_MAX);
     let fixed = Boundaries::new(KeySpace::for_kind(kind).boundaries(n_shards));
     let adapted = Boundaries::new(quantiles(&sample(keys, seed), n_shards));
-    Placer { n_shards, fixed, adapted, random: prng::stream(seed, "placement", "random").next_u64() }
+    Partitioner { n_shards, fixed, adapted, random: prng::stream(seed, "placement", "random").next_u64() }
 }
 
 /// Returns a sorted sample of up to [`SAMPLE_MAX`] keys.
@@ -364,10 +363,10 @@ mod tests {
     use crate::placement::dataset::{Dataset, generate};
     use crate::placement::hash;
 
-    fn keys_and_placer(kind: DataKind, n: u32, n_shards: u32) -> (Keys, Placer) {
+    fn keys_and_partitioner(kind: DataKind, n: u32, n_shards: u32) -> (Keys, Partitioner) {
         let keys = run(generate(Dataset { kind, n, seed: 1 }));
-        let placer = placer(&keys, Some(kind), n_shards, 1);
-        (keys, placer)
+        let partitioner = partitioner(&keys, Some(kind), n_shards, 1);
+        (keys, partitioner)
     }
 
     fn texts(keys: &Keys) -> Vec<&str> {
@@ -392,8 +391,8 @@ mod tests {
 
     #[test]
     fn fixed_boundaries_are_independent_of_the_data() {
-        let (_, some) = keys_and_placer(DataKind::Names, 10, 64);
-        let (_, others) = keys_and_placer(DataKind::Names, 5000, 64);
+        let (_, some) = keys_and_partitioner(DataKind::Names, 10, 64);
+        let (_, others) = keys_and_partitioner(DataKind::Names, 5000, 64);
         assert_eq!(some.boundaries(Strategy::RangeFixed), others.boundaries(Strategy::RangeFixed));
         assert_ne!(some.boundaries(Strategy::RangeAdapted), others.boundaries(Strategy::RangeAdapted));
         assert_eq!(some.boundaries(Strategy::Hash), None);
@@ -403,13 +402,17 @@ mod tests {
     fn range_lookup_matches_linear_search() {
         for kind in DataKind::ALL {
             for n_shards in [1, 2, 3, 16, 1000] {
-                let (keys, placer) = keys_and_placer(kind, 3000, n_shards);
+                let (keys, partitioner) = keys_and_partitioner(kind, 3000, n_shards);
                 for strategy in [Strategy::RangeFixed, Strategy::RangeAdapted] {
-                    let boundaries = placer.boundaries(strategy).expect("ranges");
+                    let boundaries = partitioner.boundaries(strategy).expect("ranges");
                     assert_eq!(boundaries.len() as u32, n_shards - 1);
                     for key in keys.iter() {
                         let expect = boundaries.iter().filter(|boundary| *boundary <= key).count();
-                        assert_eq!(placer.shard_of(strategy, 0, key), expect as u32, "{kind:?} {strategy:?} {key:?}");
+                        assert_eq!(
+                            partitioner.shard_of(strategy, 0, key),
+                            expect as u32,
+                            "{kind:?} {strategy:?} {key:?}"
+                        );
                     }
                 }
             }
@@ -429,21 +432,21 @@ mod tests {
 
     #[test]
     fn shards_of_agrees_with_shard_of() {
-        let (keys, placer) = keys_and_placer(DataKind::Posts, 2000, 37);
+        let (keys, partitioner) = keys_and_partitioner(DataKind::Posts, 2000, 37);
         for (at, key) in keys.iter().enumerate() {
-            let each = Strategy::ALL.map(|strategy| placer.shard_of(strategy, at as u32, key));
-            assert_eq!(placer.shards_of(at as u32, key), each);
+            let each = Strategy::ALL.map(|strategy| partitioner.shard_of(strategy, at as u32, key));
+            assert_eq!(partitioner.shards_of(at as u32, key), each);
             assert!(each.iter().all(|&shard| shard < 37));
         }
     }
 
     #[test]
     fn a_compound_key_keeps_a_user_together() {
-        let (keys, placer) = keys_and_placer(DataKind::Posts, 20_000, 64);
+        let (keys, partitioner) = keys_and_partitioner(DataKind::Posts, 20_000, 64);
         let mut shard_of_user = vec![None; 10_000];
         for key in keys.iter() {
             let user: usize = str::from_utf8(&key[5..9]).expect("ASCII").parse().expect("digits");
-            let shard = placer.shard_of(Strategy::Compound, 0, key);
+            let shard = partitioner.shard_of(Strategy::Compound, 0, key);
             assert_eq!(*shard_of_user[user].get_or_insert(shard), shard);
         }
     }
@@ -451,30 +454,30 @@ mod tests {
     #[test]
     fn adapted_ranges_are_even_up_to_sampling_error() {
         for kind in DataKind::ALL {
-            let (keys, placer) = keys_and_placer(kind, 10_000, 16);
-            let n_in = |keys: &Keys, placer: &Placer, shard| {
-                keys.iter().filter(|key| placer.shard_of(Strategy::RangeAdapted, 0, key) == shard).count()
+            let (keys, partitioner) = keys_and_partitioner(kind, 10_000, 16);
+            let n_in = |keys: &Keys, partitioner: &Partitioner, shard| {
+                keys.iter().filter(|key| partitioner.shard_of(Strategy::RangeAdapted, 0, key) == shard).count()
             };
-            assert!((0..16).all(|shard| n_in(&keys, &placer, shard) == 625), "{kind:?}");
+            assert!((0..16).all(|shard| n_in(&keys, &partitioner, shard) == 625), "{kind:?}");
             // With 10,000 sampled keys, a shard's share has a standard deviation of √(1/16·15/16/10,000), which is 3.9
             // % of its expected share.
-            let (keys, placer) = keys_and_placer(kind, 64_000, 16);
-            assert!((0..16).all(|shard| n_in(&keys, &placer, shard).abs_diff(4000) < 640), "{kind:?}");
+            let (keys, partitioner) = keys_and_partitioner(kind, 64_000, 16);
+            assert!((0..16).all(|shard| n_in(&keys, &partitioner, shard).abs_diff(4000) < 640), "{kind:?}");
         }
     }
 
     #[test]
     fn placer_handles_few_or_no_keys() {
-        let none = placer(&Keys::default(), None, 16, 1);
+        let none = partitioner(&Keys::default(), None, 16, 1);
         assert_eq!(none.boundaries(Strategy::RangeAdapted).map(Keys::len), Some(0));
         let two: Keys = ["b", "d"].into_iter().collect();
-        let placer = placer(&two, None, 8, 1);
+        let partitioner = partitioner(&two, None, 8, 1);
         assert_eq!(
-            ["a", "b", "c", "d"].map(|key| placer.shard_of(Strategy::RangeAdapted, 0, key.as_bytes())),
+            ["a", "b", "c", "d"].map(|key| partitioner.shard_of(Strategy::RangeAdapted, 0, key.as_bytes())),
             [0, 3, 3, 7]
         );
-        assert_eq!(self::placer(&two, None, 0, 1).n_shards(), 1);
-        assert_eq!(self::placer(&two, None, u32::MAX, 1).n_shards(), N_SHARDS_MAX);
+        assert_eq!(self::partitioner(&two, None, 0, 1).n_shards(), 1);
+        assert_eq!(self::partitioner(&two, None, u32::MAX, 1).n_shards(), N_SHARDS_MAX);
     }
 
     #[test]

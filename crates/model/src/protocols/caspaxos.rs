@@ -113,8 +113,7 @@ pub enum Note {
         n_replicas: u8,
     },
     /// The attempt was preempted by a higher ballot.
-    #[doc(alias = "Preempted")]
-    Outbid {
+    Preempted {
         key: ShortStr,
         by: Ballot,
     },
@@ -300,7 +299,7 @@ impl CasPaxos {
 
         // The attempt continues, since a majority may still agree before the backoff ends.
         proposal.is_preempted = true;
-        out.note(Note::Outbid { key, by: promised });
+        out.note(Note::Preempted { key, by: promised });
         let backoff = Tick(1 + out.draw(self.retry_pause_max.0));
         out.background(backoff, Timer::Retry(proposal.request.op, ballot));
     }
@@ -548,7 +547,7 @@ impl fmt::Display for Note {
                 write_pair(f, *key, value.as_ref())?;
                 write!(f, " is chosen by {n_accepted} of {n_replicas}")
             }
-            Note::Outbid { key, by } => write!(f, "is outbid for {key} by ballot {by}"),
+            Note::Preempted { key, by } => write!(f, "is outbid for {key} by ballot {by}"),
             Note::GivesUp { key, n_answers, n_needed } => {
                 write!(f, "gives up on {key}: {n_answers} of {n_needed} answers")
             }

@@ -35,8 +35,7 @@ pub struct Version {
     pub past: VersionVector,
     pub stamp: Stamp,
     /// The counter CRDT behind the value, in protocols that merge numbers.
-    #[doc(alias = "counter")]
-    pub tally: Option<Rc<CounterCrdt>>,
+    pub counter: Option<Rc<CounterCrdt>>,
 }
 
 /// The versions stored under a key, shared with messages without copying.

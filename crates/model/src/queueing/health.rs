@@ -94,9 +94,9 @@ mod tests {
 
     const POLICIES: [BalancingPolicy; 7] = {
         use BalancingPolicy::*;
-        [Turns, Weighted, Random, TwoChoices, Fewest, Quickest, Client]
+        [RoundRobin, Weighted, Random, TwoChoices, LeastConnections, LeastResponseTime, Sticky]
     };
-    const SETUP: Setup = Setup { n_queues: 5, busy_percent: 50, n_requests: 5_000, ..Setup::DEFAULT };
+    const SETUP: Setup = Setup { n_queues: 5, utilisation_percent: 50, n_requests: 5_000, ..Setup::DEFAULT };
     const fn ms(ms: u64) -> Tick {
         Tick(ms * 1_000)
     }
@@ -109,7 +109,7 @@ mod tests {
 
     #[test]
     fn health_checks_do_not_change_a_healthy_run() {
-        for setup in POLICIES.map(|rule| Setup { rule, ..SETUP }) {
+        for setup in POLICIES.map(|policy| Setup { policy, ..SETUP }) {
             assert_eq!(run_with(&setup, &Health::new(Some(Tick::SECOND))), (run(&setup), 0));
         }
     }
@@ -118,12 +118,12 @@ mod tests {
     fn a_crashed_server_gets_requests_only_until_a_check_notices_and_again_after_it_passes_one() {
         let mut health = Health::new(Some(Tick::SECOND));
         health.add_outage(2, ms(1_100)..ms(4_500));
-        for rule in POLICIES {
-            let (outcome, n_failed) = run_with(&Setup { rule, ..SETUP }, &health);
+        for policy in POLICIES {
+            let (outcome, n_failed) = run_with(&Setup { policy, ..SETUP }, &health);
             let origin = outcome.counted_from;
             let sent = || outcome.window.iter().filter(|request| request.queue == 2 && request.arrived >= origin);
-            assert!(sent().all(|request| !(ms(2_000)..ms(5_000)).contains(&(request.arrived - origin))), "{rule:?}");
-            assert!(sent().any(|request| request.arrived - origin >= ms(5_000)), "{rule:?}");
+            assert!(sent().all(|request| !(ms(2_000)..ms(5_000)).contains(&(request.arrived - origin))), "{policy:?}");
+            assert!(sent().any(|request| request.arrived - origin >= ms(5_000)), "{policy:?}");
             assert_eq!(sent().filter(|request| health.has_failed(request, origin)).count(), n_failed as usize);
             assert_eq!(outcome.n_counted() + n_failed, outcome.served.iter().sum());
         }
@@ -133,7 +133,8 @@ mod tests {
     fn without_checks_a_crashed_server_keeps_its_share_and_holds_no_request() {
         let mut health = Health::new(None);
         health.add_outage(2, Tick::ZERO..Health::NEVER);
-        let (outcome, n_failed) = run_with(&Setup { rule: BalancingPolicy::Turns, busy_percent: 95, ..SETUP }, &health);
+        let (outcome, n_failed) =
+            run_with(&Setup { policy: BalancingPolicy::RoundRobin, utilisation_percent: 95, ..SETUP }, &health);
         assert_eq!(n_failed, 900);
         let held = outcome.window.iter().filter(|request| request.queue == 2);
         assert!(held.into_iter().all(|request| request.done == request.arrived.max(outcome.counted_from)));
@@ -142,8 +143,9 @@ mod tests {
     #[test]
     fn leaving_a_server_out_can_overload_the_others() {
         let health = Health::new(Some(Tick::SECOND));
-        let is_stable =
-            |busy_percent| Workload::from(Setup { busy_percent, is_failing: true, ..SETUP }).is_stable_with(&health);
+        let is_stable = |utilisation_percent| {
+            Workload::from(Setup { utilisation_percent, is_failing: true, ..SETUP }).is_stable_with(&health)
+        };
         assert_eq!([79, 80].map(is_stable), [true, false]);
     }
 }

@@ -44,8 +44,7 @@ pub const SERVERS_MAX: u16 = 100;
 /// Number of batches for the batch-means confidence interval.
 pub const N_BATCHES: usize = 10;
 /// Number of samples of the number of requests in the system.
-#[doc(alias = "n_samples")]
-pub const N_MOMENTS: usize = 240;
+pub const N_SAMPLES: usize = 240;
 /// Number of clients, all with the same request rate.
 pub const N_CLIENTS: u64 = 100;
 /// Length of the window in which every request is recorded for drawing, in mean service times.
@@ -54,38 +53,29 @@ pub const WINDOW_SERVICES: u64 = 100;
 /// Distribution of service times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServiceTimeDist {
-    /// Deterministic.
-    #[doc(alias = "deterministic")]
-    Even,
-    /// Exponential: the squared coefficient of variation is 1.
-    #[doc(alias = "exponential")]
-    Random,
+    Deterministic,
+    /// The squared coefficient of variation is 1.
+    Exponential,
     /// Hyperexponential with balanced means: the squared coefficient of variation is 4.
-    #[doc(alias = "hyperexponential")]
-    Uneven,
+    Hyperexponential,
 }
 
 /// Load-balancing policy that picks the queue for each request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BalancingPolicy {
-    /// Round robin.
-    #[doc(alias = "round_robin")]
-    Turns,
+    RoundRobin,
     /// Weighted round robin, in which the slow server gets fewer requests.
     Weighted,
     /// Uniformly random.
     Random,
     /// Power of two choices: the shorter of two random queues.
     TwoChoices,
-    /// Least connections: the queue with the fewest requests.
-    #[doc(alias = "least_connections")]
-    Fewest,
-    /// Least response time: the lowest product of recent response time and number of requests, counting the new one.
-    #[doc(alias = "least_response_time")]
-    Quickest,
+    /// The queue with the fewest requests.
+    LeastConnections,
+    /// The lowest product of recent response time and number of requests, counting the new one.
+    LeastResponseTime,
     /// Sticky sessions: each client always uses the same queue, as if chosen by a hash.
-    #[doc(alias = "sticky")]
-    Client,
+    Sticky,
 }
 
 /// All inputs of a queueing run.
@@ -96,14 +86,11 @@ pub struct Setup {
     /// Servers per queue, 1 to [`SERVERS_MAX`].
     pub n_servers: u16,
     /// Load-balancing policy.
-    #[doc(alias = "policy")]
-    pub rule: BalancingPolicy,
+    pub policy: BalancingPolicy,
     /// Utilisation, in percent of the servers' total capacity; at least 1.
-    #[doc(alias = "utilisation")]
-    pub busy_percent: u16,
+    pub utilisation_percent: u16,
     /// Distribution of service times.
-    #[doc(alias = "service_time_distribution")]
-    pub work: ServiceTimeDist,
+    pub service_time_distribution: ServiceTimeDist,
     /// Mean service time on a normal server.
     pub service: Tick,
     /// Slowdown factor of the first server; 1 if all are equal.
@@ -111,8 +98,7 @@ pub struct Setup {
     /// Whether the first queue's servers fail fast, returning errors almost immediately.
     pub is_failing: bool,
     /// Maximum age of the balancer's load information; zero if it is always current.
-    #[doc(alias = "staleness")]
-    pub news: Tick,
+    pub staleness: Tick,
     /// At least 100. The first tenth is a warm-up and is not counted.
     pub n_requests: u32,
     pub seed: u64,
@@ -159,8 +145,7 @@ pub struct QueueOutcome {
     /// Sum over the counted requests of the number already in the system on arrival.
     pub n_found: u64,
     /// Samples over the whole run: the time, and the number of requests in the system.
-    #[doc(alias = "samples")]
-    pub moments: Vec<(Tick, u32)>,
+    pub samples: Vec<(Tick, u32)>,
     /// End of the warm-up, and start of `window`.
     pub counted_from: Tick,
     /// Requests in progress at `counted_from` or arriving within [`WINDOW_SERVICES`] of it, in order of arrival.
@@ -174,13 +159,13 @@ impl Setup {
     pub const DEFAULT: Setup = Setup {
         n_queues: 1,
         n_servers: 1,
-        rule: BalancingPolicy::Random,
-        busy_percent: 80,
-        work: ServiceTimeDist::Random,
+        policy: BalancingPolicy::Random,
+        utilisation_percent: 80,
+        service_time_distribution: ServiceTimeDist::Exponential,
         service: Tick::from_millis(100),
         slowness: 1,
         is_failing: false,
-        news: Tick::ZERO,
+        staleness: Tick::ZERO,
         n_requests: 100_000,
         seed: 1,
     };
@@ -194,7 +179,7 @@ impl Setup {
     /// Returns the mean inter-arrival time, in nanoseconds.
     pub fn gap_ns(&self) -> u64 {
         let work = self.service.0 * 1_000 * 100 * u64::from(self.slowness);
-        (work / (u64::from(self.busy_percent.max(1)) * self.capacity())).max(1)
+        (work / (u64::from(self.utilisation_percent.max(1)) * self.capacity())).max(1)
     }
 
     /// Returns the length of the outcome's `window`.
@@ -216,19 +201,21 @@ impl Setup {
             load * numerator < unit * self.queue_capacity(queue) * denominator
         };
 
-        match (self.rule, queues) {
-            (BalancingPolicy::Turns | BalancingPolicy::Random, _) => queues.iter().all(|queue| is_enough(*queue, 1, n)),
+        match (self.policy, queues) {
+            (BalancingPolicy::RoundRobin | BalancingPolicy::Random, _) => {
+                queues.iter().all(|queue| is_enough(*queue, 1, n))
+            }
             // The weights assume that all of the first queue's servers are slow, so the last queue fills up first.
             (BalancingPolicy::Weighted, [0, .., last]) => is_enough(*last, slowness, (n - 1) * slowness + 1),
             // These policies send less to a slower queue, so only the total matters.
             (
                 BalancingPolicy::Weighted
                 | BalancingPolicy::TwoChoices
-                | BalancingPolicy::Fewest
-                | BalancingPolicy::Quickest,
+                | BalancingPolicy::LeastConnections
+                | BalancingPolicy::LeastResponseTime,
                 _,
             ) => load < unit * queues.iter().map(|queue| self.queue_capacity(*queue)).sum::<u64>(),
-            (BalancingPolicy::Client, _) => {
+            (BalancingPolicy::Sticky, _) => {
                 let homes = self.queues_of_clients();
                 queues.iter().all(|queue| is_enough(*queue, n_clients_of(*queue, &homes, queues), N_CLIENTS))
             }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::{
-    BalancingPolicy, Batch, Decision, Health, N_BATCHES, N_MOMENTS, QueueOutcome, Request, Setup, Workload,
+    BalancingPolicy, Batch, Decision, Health, N_BATCHES, N_SAMPLES, QueueOutcome, Request, Setup, Workload,
     random_below, sticky_queue,
 };
 use crate::job::Job;
@@ -33,11 +33,12 @@ impl QueueStats {
     /// Returns what `policy` minimises, or `None` if it ignores load.
     fn score(&self, policy: BalancingPolicy) -> Option<u64> {
         match policy {
-            BalancingPolicy::TwoChoices | BalancingPolicy::Fewest => Some(self.n_present.into()),
-            BalancingPolicy::Quickest => Some(self.recent.0 * u64::from(self.n_present + 1)),
-            BalancingPolicy::Turns | BalancingPolicy::Weighted | BalancingPolicy::Random | BalancingPolicy::Client => {
-                None
-            }
+            BalancingPolicy::TwoChoices | BalancingPolicy::LeastConnections => Some(self.n_present.into()),
+            BalancingPolicy::LeastResponseTime => Some(self.recent.0 * u64::from(self.n_present + 1)),
+            BalancingPolicy::RoundRobin
+            | BalancingPolicy::Weighted
+            | BalancingPolicy::Random
+            | BalancingPolicy::Sticky => None,
         }
     }
 }
@@ -105,7 +106,7 @@ impl Simulation {
             queues: vec![QueueStats::default(); setup.n_queues.into()],
             observed: vec![QueueStats::default(); setup.n_queues.into()],
             observed_at: Tick::ZERO,
-            clients: if setup.rule == BalancingPolicy::Client { setup.queues_of_clients() } else { Vec::new() },
+            clients: if setup.policy == BalancingPolicy::Sticky { setup.queues_of_clients() } else { Vec::new() },
             arrivals: rng("arrivals"),
             service_times: rng("work"),
             choices: rng("choices"),
@@ -172,7 +173,7 @@ impl Simulation {
         if let Some(origin) = origin {
             self.check_health(arrived - origin);
         }
-        if arrived - self.observed_at >= self.setup.news {
+        if arrived - self.observed_at >= self.setup.staleness {
             self.observed.copy_from_slice(&self.queues);
             self.observed_at = arrived;
         }
@@ -198,7 +199,8 @@ impl Simulation {
 
     /// Gives a request to the first free server of `queue`. `origin` is the end of the warm-up, once that is over.
     fn serve(&mut self, queue: u16, arrived: Tick, origin: Option<Tick>) -> Option<Request> {
-        let work = sample_service_time(self.setup.work, self.setup.service, &mut self.service_times);
+        let work =
+            sample_service_time(self.setup.service_time_distribution, self.setup.service, &mut self.service_times);
         let mut first = self.free[usize::from(queue)].peek_mut()?;
         let Reverse((free, server)) = *first;
         let began = free.max(arrived);
@@ -245,15 +247,15 @@ impl Simulation {
     /// Picks the queue for the next request.
     fn choose(&mut self) -> Pick {
         let n = self.in_service.len() as u16;
-        let queue = match self.setup.rule {
+        let queue = match self.setup.policy {
             BalancingPolicy::Weighted if self.in_service[0] == 0 => self.in_service[self.weighted_turn()],
-            BalancingPolicy::Turns | BalancingPolicy::Weighted => {
+            BalancingPolicy::RoundRobin | BalancingPolicy::Weighted => {
                 self.in_service[(self.n_begun % u32::from(n)) as usize]
             }
             BalancingPolicy::Random => self.in_service[usize::from(random_below(n, &mut self.choices))],
-            BalancingPolicy::Fewest | BalancingPolicy::Quickest => self.least(),
+            BalancingPolicy::LeastConnections | BalancingPolicy::LeastResponseTime => self.least(),
             BalancingPolicy::TwoChoices => return self.better_of_two(),
-            BalancingPolicy::Client => return self.queue_of_random_client(),
+            BalancingPolicy::Sticky => return self.queue_of_random_client(),
         };
         Pick { queue, ..Pick::default() }
     }
@@ -284,7 +286,7 @@ impl Simulation {
 
     /// Returns the queue with the lowest score, breaking ties at random.
     fn least(&mut self) -> u16 {
-        let metric = |queue: &u16| self.observed[usize::from(*queue)].score(self.setup.rule).unwrap_or_default();
+        let metric = |queue: &u16| self.observed[usize::from(*queue)].score(self.setup.policy).unwrap_or_default();
         let least = self.in_service.iter().map(metric).min().unwrap_or_default();
         let tied = || self.in_service.iter().filter(|queue| metric(queue) == least);
         let nth = random_below(tied().count() as u16, &mut self.choices);
@@ -295,7 +297,7 @@ impl Simulation {
         let is_watched = queue.max(rival.unwrap_or_default()) < self.n_watched && self.n_begun >= self.n_warm;
         if is_watched && at - self.outcome.counted_from <= self.setup.window_length() {
             let watched = self.observed.iter().take(self.n_watched.into());
-            let scores = watched.filter_map(|stats| stats.score(self.setup.rule)).collect();
+            let scores = watched.filter_map(|stats| stats.score(self.setup.policy)).collect();
             self.decisions.push(Decision { at, queue, rival, client, scores, age: at - self.observed_at });
         }
     }
@@ -307,11 +309,11 @@ impl Simulation {
 
         let n_present = self.in_flight.len() as u32;
         let outcome = &mut self.outcome;
-        // The `N_MOMENTS` samples are spread evenly over the run's requests.
-        let is_sample_due = u64::from(self.n_begun) * N_MOMENTS as u64
-            >= outcome.moments.len() as u64 * u64::from(self.setup.n_requests);
+        // The `N_SAMPLES` samples are spread evenly over the run's requests.
+        let is_sample_due = u64::from(self.n_begun) * N_SAMPLES as u64
+            >= outcome.samples.len() as u64 * u64::from(self.setup.n_requests);
         if is_sample_due {
-            outcome.moments.push((request.arrived, n_present));
+            outcome.samples.push((request.arrived, n_present));
         }
 
         // Requests still in progress at the end of the warm-up are drawn too. Drop completed ones periodically.

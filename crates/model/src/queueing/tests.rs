@@ -6,9 +6,9 @@ use crate::job::Job;
 const SETUP: Setup = Setup {
     n_queues: 3,
     n_servers: 2,
-    rule: BalancingPolicy::Random,
-    busy_percent: 85,
-    work: ServiceTimeDist::Uneven,
+    policy: BalancingPolicy::Random,
+    utilisation_percent: 85,
+    service_time_distribution: ServiceTimeDist::Hyperexponential,
     service: Tick(100_000),
     slowness: 2,
     n_requests: 20_000,
@@ -28,8 +28,10 @@ fn result_is_independent_of_slicing() {
 
 #[test]
 fn a_decision_has_the_queue_lengths_of_its_last_refresh_and_picks_the_shortest_candidate() {
-    for (rule, news) in [(BalancingPolicy::TwoChoices, Tick::ZERO), (BalancingPolicy::Fewest, Tick(300_000))] {
-        let setup = Setup { rule, news, ..SETUP };
+    for (policy, staleness) in
+        [(BalancingPolicy::TwoChoices, Tick::ZERO), (BalancingPolicy::LeastConnections, Tick(300_000))]
+    {
+        let setup = Setup { policy, staleness, ..SETUP };
         let mut job = Simulation::new(&setup).watching(setup.n_queues);
         let outcome = (1..).find_map(|units| job.advance(units)).expect("the job finishes");
         assert_eq!(outcome, run(&setup));
@@ -44,7 +46,7 @@ fn a_decision_has_the_queue_lengths_of_its_last_refresh_and_picks_the_shortest_c
             assert_eq!(decision.scores, lengths);
             let candidates = decision.rival.map_or(vec![0, 1, 2], |rival| vec![rival]);
             assert!(candidates.iter().all(|it| lengths[usize::from(decision.queue)] <= lengths[usize::from(*it)]));
-            assert!(decision.age <= news);
+            assert!(decision.age <= staleness);
         }
     }
 }
@@ -68,9 +70,16 @@ fn servers_serve_one_request_at_a_time_in_fifo_order() {
 #[test]
 fn utilisation_matches_the_setup() {
     for (n_queues, n_servers, slowness, busy) in [(1, 1, 1, 80), (1, 10, 1, 95), (1, 10, 3, 50), (4, 1, 1, 30)] {
-        let setup = Setup { n_queues, n_servers, slowness, busy_percent: busy, work: ServiceTimeDist::Even, ..SETUP };
+        let setup = Setup {
+            n_queues,
+            n_servers,
+            slowness,
+            utilisation_percent: busy,
+            service_time_distribution: ServiceTimeDist::Deterministic,
+            ..SETUP
+        };
         let outcome = run(&setup);
-        let (last, _) = *outcome.moments.last().expect("samples");
+        let (last, _) = *outcome.samples.last().expect("samples");
         let capacity = u64::from(n_queues * n_servers - 1) * u64::from(slowness) + 1;
         // The number of requests that the servers could have completed by then.
         let possible = last.0 * capacity / u64::from(slowness) / setup.service.0;
@@ -81,18 +90,22 @@ fn utilisation_matches_the_setup() {
 
 #[test]
 fn overloaded_queue_grows_without_bound() {
-    let outcome = run(&Setup { busy_percent: 120, slowness: 1, n_queues: 1, ..SETUP });
-    let [early, late] = [N_MOMENTS / 4, N_MOMENTS - 1].map(|at| outcome.moments[at].1);
+    let outcome = run(&Setup { utilisation_percent: 120, slowness: 1, n_queues: 1, ..SETUP });
+    let [early, late] = [N_SAMPLES / 4, N_SAMPLES - 1].map(|at| outcome.samples[at].1);
     assert!(late > 2 * early && late > 2_000, "{early}, then {late}");
 }
 
 #[test]
 fn mean_wait_matches_the_formula_for_constant_service_times() {
     // M/D/1: W = ρS / 2(1 − ρ).
-    for (busy_percent, expected_us) in [(50, 50_000), (80, 200_000)] {
-        let mut job = Simulation::new(&Setup { busy_percent, work: ServiceTimeDist::Even, ..Setup::DEFAULT });
+    for (utilisation_percent, expected_us) in [(50, 50_000), (80, 200_000)] {
+        let mut job = Simulation::new(&Setup {
+            utilisation_percent,
+            service_time_distribution: ServiceTimeDist::Deterministic,
+            ..Setup::DEFAULT
+        });
         while job.advance(10_000).is_none() {}
         let measured_us = job.mean_wait().0;
-        assert!(measured_us.abs_diff(expected_us) < expected_us / 20, "{busy_percent} %: {measured_us} µs");
+        assert!(measured_us.abs_diff(expected_us) < expected_us / 20, "{utilisation_percent} %: {measured_us} µs");
     }
 }

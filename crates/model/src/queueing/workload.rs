@@ -53,9 +53,9 @@ impl Workload {
 
     /// Returns the offered load as a numerator and denominator, in the units of [`Setup::capacity`].
     fn load(&self) -> [u64; 2] {
-        let Setup { busy_percent, service, slowness, .. } = self.setup;
+        let Setup { utilisation_percent, service, slowness, .. } = self.setup;
         match self.rate {
-            None => [u64::from(busy_percent) * self.setup.capacity(), 100],
+            None => [u64::from(utilisation_percent) * self.setup.capacity(), 100],
             Some(ArrivalRate { requests, seconds }) => {
                 [u64::from(requests) * service.0 * u64::from(slowness), u64::from(seconds) * Tick::SECOND.0]
             }

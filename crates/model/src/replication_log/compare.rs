@@ -73,13 +73,13 @@ pub(super) fn differences(execution: &Execution, table: &Table, setting: &Settin
         column: mismatch.column,
         leader: mismatch.leader,
         follower: mismatch.follower,
-        causes: smallest_cure(mismatch, &remaining).unwrap_or(&[default_cause]).to_vec(),
+        causes: smallest_fix(mismatch, &remaining).unwrap_or(&[default_cause]).to_vec(),
     });
     differences.collect()
 }
 
 /// Returns the first of [`SUBSETS`] whose pinning removes a mismatch. `remaining` has the mismatches that each leaves.
-fn smallest_cure(mismatch: &Mismatch, remaining: &[Vec<Mismatch>]) -> Option<&'static [Cause]> {
+fn smallest_fix(mismatch: &Mismatch, remaining: &[Vec<Mismatch>]) -> Option<&'static [Cause]> {
     let is_same_cell = |other: &Mismatch| other.row == mismatch.row && other.column == mismatch.column;
     let nth = remaining.iter().position(|left| !left.iter().any(is_same_cell))?;
     Some(SUBSETS[nth])

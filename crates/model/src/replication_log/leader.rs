@@ -91,7 +91,7 @@ struct Leader {
 impl Leader {
     fn execute_line(&mut self, index: usize, text: &Line) {
         match text {
-            Line::Alone(statement) => {
+            Line::Autocommit(statement) => {
                 if let Some(executed) = self.try_execute(index, None, statement, self.execution.table.clone()) {
                     self.commit(index, None, vec![executed]);
                 }

@@ -34,7 +34,7 @@ pub use leader::Remark;
 pub use log::{LogLine, WalText};
 pub use script::{BadLine, LINES_MAX, Line, Script, parse_script};
 pub use sql::time_of_day;
-pub use statement::{Condition, NUMBER_MAX, Operator, Set, Statement, StatementError, Term};
+pub use statement::{Assignment, Condition, NUMBER_MAX, Operator, Statement, StatementError, Term};
 pub use table::{Cell, Change, Column, OLDER_ID, Row, Table};
 
 /// Maximum number of followers.

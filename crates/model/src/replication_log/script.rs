@@ -27,8 +27,7 @@ pub struct Script(Vec<Line>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Line {
     /// An autocommit statement.
-    #[doc(alias = "autocommit")]
-    Alone(Statement),
+    Autocommit(Statement),
     Within(u8, Statement),
     Commit(u8),
     Rollback(u8),
@@ -77,7 +76,7 @@ fn track_transactions(line: Line, open: &mut Vec<u8>) -> Result<Line, StatementE
             let at = open.iter().position(|begun| *begun == number).ok_or(StatementError::NotBegun(number))?;
             open.remove(at);
         }
-        Line::Alone(_) | Line::Within(..) => {}
+        Line::Autocommit(_) | Line::Within(..) => {}
     }
     Ok(line)
 }
@@ -94,7 +93,7 @@ impl FromStr for Line {
         match verb {
             "commit" => Ok(Line::Commit(parse_transaction(rest)?)),
             "rollback" => Ok(Line::Rollback(parse_transaction(rest)?)),
-            _ => Ok(Line::Alone(text.parse()?)),
+            _ => Ok(Line::Autocommit(text.parse()?)),
         }
     }
 }
@@ -130,7 +129,7 @@ impl fmt::Display for Script {
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Line::Alone(statement) => write!(f, "{statement}"),
+            Line::Autocommit(statement) => write!(f, "{statement}"),
             Line::Within(number, statement) => write!(f, "T{number}: {statement}"),
             Line::Commit(number) => write!(f, "commit T{number}"),
             Line::Rollback(number) => write!(f, "rollback T{number}"),

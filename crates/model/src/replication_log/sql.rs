@@ -1,7 +1,7 @@
 //! Prints statements as SQL, and values as a database client shows them.
 
 use super::execute::PinnedValues;
-use super::statement::{Condition, Set, Statement, Term};
+use super::statement::{Assignment, Condition, Statement, Term};
 use super::table::{Cell, Column};
 
 /// The time of day at which a script begins: noon.
@@ -43,7 +43,7 @@ impl Statement {
                 format!("INSERT INTO posts VALUES ({id}{author}, {}, {})", value(Column::Likes), value(Column::At))
             }
             Statement::Update(sets, condition) => {
-                let assignment = |set: &Set| format!("{} = {}", set.column.name(), expression(set, pinned));
+                let assignment = |set: &Assignment| format!("{} = {}", set.column.name(), expression(set, pinned));
                 let assignments: Vec<String> = sets.iter().map(assignment).collect();
                 format!("UPDATE posts SET {}{}", assignments.join(", "), where_clause(*condition))
             }
@@ -57,7 +57,7 @@ fn literal(cell: Cell, column: Column) -> String {
     if matches!(column, Column::Author | Column::At) { format!("'{text}'") } else { text }
 }
 
-fn expression(&Set { column, to }: &Set, pinned: &PinnedValues) -> String {
+fn expression(&Assignment { column, to }: &Assignment, pinned: &PinnedValues) -> String {
     let call =
         |name: &str, value: Option<i32>| value.map_or_else(|| name.into(), |it| literal(Cell::Number(it), column));
     match to {

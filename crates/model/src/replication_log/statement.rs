@@ -23,15 +23,14 @@ pub const NUMBER_MAX: i32 = 999_999;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Statement {
     /// Inserts a row with this author and these other columns.
-    Insert(ShortStr, Vec<Set>),
-    Update(Vec<Set>, Option<Condition>),
+    Insert(ShortStr, Vec<Assignment>),
+    Update(Vec<Assignment>, Option<Condition>),
     Delete(Option<Condition>),
 }
 
 /// An assignment to a column.
-#[doc(alias = "assignment")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Set {
+pub struct Assignment {
     pub column: Column,
     pub to: Term,
 }
@@ -138,7 +137,7 @@ impl std::str::FromStr for Statement {
 }
 
 /// Builds an insert from its assignments, one of which must give the author.
-fn insert_statement(mut sets: Vec<Set>) -> Result<Statement, StatementError> {
+fn insert_statement(mut sets: Vec<Assignment>) -> Result<Statement, StatementError> {
     let at = sets.iter().position(|set| set.column == Column::Author);
     match at.map(|at| sets.remove(at).to) {
         Some(Term::Cell(Cell::Word(author))) => Ok(Statement::Insert(author, sets)),
@@ -147,7 +146,7 @@ fn insert_statement(mut sets: Vec<Set>) -> Result<Statement, StatementError> {
 }
 
 /// Parses assignments, each to a different column.
-fn parse_sets(words: &[&str], is_insert: bool) -> Result<Vec<Set>, StatementError> {
+fn parse_sets(words: &[&str], is_insert: bool) -> Result<Vec<Assignment>, StatementError> {
     let sets = words.iter().map(|word| parse_set(word, is_insert)).collect::<Result<Vec<_>, _>>()?;
     for (i, set) in sets.iter().enumerate() {
         if sets[..i].iter().any(|other| other.column == set.column) {
@@ -213,25 +212,25 @@ fn parse_cell(column: Column, text: &str) -> Result<Cell, StatementError> {
 }
 
 /// Parses an assignment such as `likes=likes+1`. An insert cannot refer to the column's current value.
-fn parse_set(word: &str, is_insert: bool) -> Result<Set, StatementError> {
+fn parse_set(word: &str, is_insert: bool) -> Result<Assignment, StatementError> {
     let (name, text) =
         word.split_once('=').ok_or_else(|| syntax_error("a column and its value such as `likes=3`", word))?;
     let column = parse_column(name)?;
     match column {
         Column::Id => return Err(syntax_error("author, likes or at (ids come from the counter)", word)),
-        Column::Author => return Ok(Set { column, to: Term::Cell(parse_cell(column, text)?) }),
+        Column::Author => return Ok(Assignment { column, to: Term::Cell(parse_cell(column, text)?) }),
         Column::Likes | Column::At => {}
     }
 
     let calls = [("now()", Term::Now), ("random()", Term::Random), ("count()", Term::Count)];
     if let Some((_, call)) = calls.into_iter().find(|(name, _)| text.eq_ignore_ascii_case(name)) {
-        return Ok(Set { column, to: call });
+        return Ok(Assignment { column, to: call });
     }
     let Some(arithmetic) = text.strip_prefix(name) else {
-        return Ok(Set { column, to: Term::Cell(parse_cell(column, text)?) });
+        return Ok(Assignment { column, to: Term::Cell(parse_cell(column, text)?) });
     };
     match parse_arithmetic(arithmetic) {
-        Some(to) if !is_insert => Ok(Set { column, to }),
+        Some(to) if !is_insert => Ok(Assignment { column, to }),
         _ => Err(StatementError::Value { column, found: truncate(text) }),
     }
 }
@@ -297,7 +296,7 @@ impl Statement {
     }
 
     /// Returns the assignments, excluding an insert's author.
-    pub fn sets(&self) -> &[Set] {
+    pub fn sets(&self) -> &[Assignment] {
         match self {
             Statement::Insert(_, sets) | Statement::Update(sets, _) => sets,
             Statement::Delete(_) => &[],

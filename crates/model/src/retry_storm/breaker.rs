@@ -36,8 +36,7 @@ pub enum Window {
     /// All calls within this time.
     Time(Tick),
     /// Consecutive failures: the calls since the last success.
-    #[doc(alias = "consecutive")]
-    Row,
+    Consecutive,
 }
 
 /// A library's default circuit breaker settings.
@@ -68,7 +67,7 @@ impl Breaker {
             Breaker::Resilience4j => defaults(Window::Calls(100), 50, 100, 60, 10),
             Breaker::Polly => defaults(Window::Time(Tick::from_secs(30)), 10, 100, 5, 1),
             Breaker::Hystrix => defaults(Window::Time(Tick::from_secs(10)), 50, 20, 5, 1),
-            Breaker::Gobreaker => defaults(Window::Row, 100, 6, 60, 1),
+            Breaker::Gobreaker => defaults(Window::Consecutive, 100, 6, 60, 1),
         }
     }
 }
@@ -177,12 +176,12 @@ impl CircuitBreaker {
 
     fn count(&mut self, now: Tick, has_failed: bool) {
         match self.defaults.window {
-            Window::Row if !has_failed => {
+            Window::Consecutive if !has_failed => {
                 self.n_ended = 0;
                 self.n_failed = 0;
                 return;
             }
-            Window::Row => {}
+            Window::Consecutive => {}
             Window::Calls(n) => self.slide_calls(n, has_failed),
             Window::Time(length) => self.slide_buckets(length, now, has_failed),
         }

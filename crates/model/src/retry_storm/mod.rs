@@ -11,7 +11,7 @@
 //!    earn.
 //! 5. All clients share one circuit breaker ([`breaker`]). It counts attempts, and calls that it rejects are not
 //!    retried.
-//! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`. [`Options`] adds earlier ones.
+//! 6. An [`Incident`] affects the servers from `incident_start` for `incident_duration`. [`Options`] adds earlier ones.
 //! 7. A fallback changes what a failed client gets, and nothing else. It is never goodput.
 //!
 //! Individual messages say little about an overloaded service, so a run is a [`Job`](crate::job::Job) that records
@@ -59,10 +59,8 @@ pub enum RetryBackoff {
 /// Order in which queued requests are served: FIFO or LIFO.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QueueDiscipline {
-    #[doc(alias = "fifo")]
-    OldestFirst,
-    #[doc(alias = "lifo")]
-    NewestFirst,
+    Fifo,
+    Lifo,
 }
 
 /// A temporary fault of the servers.
@@ -82,8 +80,7 @@ pub enum Incident {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Arrival rate of new clients per second, at least 1.
-    #[doc(alias = "arrival_rate")]
-    pub asked_per_s: u32,
+    pub arrival_rate: u32,
     /// Whether arrivals are Poisson; otherwise they are evenly spaced.
     pub is_random: bool,
     /// Client timeout per attempt; must be positive.
@@ -91,8 +88,7 @@ pub struct Settings {
     /// Maximum attempts per client. The minimum of 1 means no retries.
     pub n_tries: u8,
     /// Backoff before a retry.
-    #[doc(alias = "backoff")]
-    pub pause: RetryBackoff,
+    pub backoff: RetryBackoff,
     /// Retry budget, in retries per hundred first attempts; `None` for unlimited.
     pub budget_percent: Option<u8>,
     /// At least 1.
@@ -103,21 +99,16 @@ pub struct Settings {
     pub is_work_random: bool,
     /// Maximum queue length; `None` for unbounded.
     pub queue_max: Option<u32>,
-    /// Queue discipline.
-    #[doc(alias = "queue_discipline")]
-    pub order: QueueDiscipline,
+    pub queue_discipline: QueueDiscipline,
     /// Whether servers skip requests that have already timed out (deadline propagation).
     pub drops_expired: bool,
     pub breaker: Option<Breaker>,
     /// The incident to simulate.
-    #[doc(alias = "incident")]
-    pub trouble: Incident,
+    pub incident: Incident,
     /// Start of the incident.
-    #[doc(alias = "incident_start")]
-    pub trouble_at: Tick,
+    pub incident_start: Tick,
     /// Duration of the incident.
-    #[doc(alias = "incident_duration")]
-    pub trouble_for: Tick,
+    pub incident_duration: Tick,
     /// Length of the run.
     pub end: Tick,
     pub seed: u64,
@@ -127,34 +118,34 @@ impl Settings {
     /// The example of Bronson and others: 280 requests a second against a capacity of 300, one retry after a one-second
     /// timeout, and a ten-second outage.
     pub const DEFAULT: Settings = Settings {
-        asked_per_s: 280,
+        arrival_rate: 280,
         is_random: true,
         timeout: Tick::SECOND,
         n_tries: 2,
-        pause: RetryBackoff::None,
+        backoff: RetryBackoff::None,
         budget_percent: None,
         n_servers: 1,
         capacity_per_s: 300,
         is_work_random: true,
         queue_max: None,
-        order: QueueDiscipline::OldestFirst,
+        queue_discipline: QueueDiscipline::Fifo,
         drops_expired: false,
         breaker: None,
-        trouble: Incident::Stopped,
-        trouble_at: Tick::from_secs(20),
-        trouble_for: Tick::from_secs(10),
+        incident: Incident::Stopped,
+        incident_start: Tick::from_secs(20),
+        incident_duration: Tick::from_secs(10),
         end: Tick::from_mins(2),
         seed: 1,
     };
 
     /// Returns whether the incident begins before the run ends.
     pub fn reaches_incident(&self) -> bool {
-        self.trouble_at < self.end
+        self.incident_start < self.end
     }
 
     /// Returns the time at which the incident ends.
     pub fn incident_end(&self) -> Tick {
-        self.trouble_at + self.trouble_for
+        self.incident_start + self.incident_duration
     }
 }
 

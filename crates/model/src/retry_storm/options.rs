@@ -39,8 +39,8 @@ impl Options {
     /// Returns all outages of a run, in order.
     pub fn outages(&self, settings: &Settings) -> Vec<Outage> {
         let mut outages = self.earlier_outages.clone();
-        if settings.trouble_for > Tick::ZERO {
-            outages.push(Outage::new(settings.trouble, settings.trouble_at..settings.incident_end()));
+        if settings.incident_duration > Tick::ZERO {
+            outages.push(Outage::new(settings.incident, settings.incident_start..settings.incident_end()));
         }
         outages
     }

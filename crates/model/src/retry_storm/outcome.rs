@@ -14,8 +14,7 @@ pub const SLOTS_IN_SECOND: usize = (Tick::SECOND.0 / SLOT.0) as usize;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slot {
     /// New clients.
-    #[doc(alias = "arrivals")]
-    pub n_asked: u32,
+    pub n_arrivals: u32,
     /// Attempts sent, including retries.
     pub n_sent: u32,
     /// Attempts answered before their timeout (goodput).
@@ -23,8 +22,7 @@ pub struct Slot {
     /// Attempts that the servers rejected.
     pub n_refused: u32,
     /// Attempts that the circuit breaker rejected without sending them.
-    #[doc(alias = "short_circuited")]
-    pub n_cut_off: u32,
+    pub n_short_circuited: u32,
     /// Clients that gave up, counted at the time of their last attempt.
     pub n_failed: u32,
     /// Queue length at the end of the slot.
@@ -41,17 +39,14 @@ pub struct Slot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     pub at: Tick,
-    #[doc(alias = "kind")]
-    pub what: EventKind,
+    pub kind: EventKind,
 }
 
 /// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
-    #[doc(alias = "incident")]
-    Trouble(Incident),
-    #[doc(alias = "incident_over")]
-    TroubleOver,
+    Incident(Incident),
+    IncidentOver,
     /// The first client exhausts its retries.
     FirstFailure,
     /// The service has recovered.
@@ -94,9 +89,9 @@ impl ServiceOutcome {
     pub(super) fn finalise(&mut self, settings: &Settings, outages: &[Outage]) {
         self.recovery = recovery(settings, &self.slots);
         for (nth, Outage { incident, span }) in outages.iter().enumerate() {
-            self.insert_event(span.start, EventKind::Trouble(*incident));
+            self.insert_event(span.start, EventKind::Incident(*incident));
             if outages.get(nth + 1).is_none_or(|next| next.span.start > span.end) {
-                self.insert_event(span.end, EventKind::TroubleOver);
+                self.insert_event(span.end, EventKind::IncidentOver);
             }
         }
         if let Recovery::After(after) = self.recovery {
@@ -107,7 +102,7 @@ impl ServiceOutcome {
 
     fn insert_event(&mut self, at: Tick, kind: EventKind) {
         let index = self.events.partition_point(|event| event.at <= at);
-        self.events.insert(index, Event { at, what: kind });
+        self.events.insert(index, Event { at, kind });
     }
 
     /// Returns when goodput came back. [`ServiceOutcome::recovery`] counts a recovery once clients get answers,
@@ -136,20 +131,20 @@ impl ServiceOutcome {
 
     /// Returns the retry amplification: attempts sent per client, in thousandths.
     pub fn load_permille(&self) -> u32 {
-        (self.sum(|slot| slot.n_sent) * 1_000).checked_div(self.sum(|slot| slot.n_asked)).unwrap_or(0) as u32
+        (self.sum(|slot| slot.n_sent) * 1_000).checked_div(self.sum(|slot| slot.n_arrivals)).unwrap_or(0) as u32
     }
 
     /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
         for slot in &self.slots {
-            hash.word(u64::from(slot.n_asked) << 32 | u64::from(slot.n_sent));
+            hash.word(u64::from(slot.n_arrivals) << 32 | u64::from(slot.n_sent));
             hash.word(u64::from(slot.n_answered) << 32 | u64::from(slot.n_failed));
             hash.word(u64::from(slot.n_waiting) << 32 | u64::from(slot.n_alive));
         }
         for event in &self.events {
             hash.word(event.at.0);
-            hash.bytes(event.what.to_string().as_bytes());
+            hash.bytes(event.kind.to_string().as_bytes());
         }
         base32_id(hash.finalize())
     }
@@ -159,11 +154,11 @@ impl ServiceOutcome {
 impl fmt::Display for EventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            EventKind::Trouble(Incident::Stopped) => "the service stops",
-            EventKind::Trouble(Incident::Slow) => "the service needs twice as long for everything",
-            EventKind::Trouble(Incident::Shard) => "one shard in ten fails",
-            EventKind::Trouble(Incident::Down) => "the service refuses every request",
-            EventKind::TroubleOver => "the service works again",
+            EventKind::Incident(Incident::Stopped) => "the service stops",
+            EventKind::Incident(Incident::Slow) => "the service needs twice as long for everything",
+            EventKind::Incident(Incident::Shard) => "one shard in ten fails",
+            EventKind::Incident(Incident::Down) => "the service refuses every request",
+            EventKind::IncidentOver => "the service works again",
             EventKind::FirstFailure => "the first caller gives up",
             EventKind::Recovered => "people get answers again",
             EventKind::Opened => "the circuit breaker opens",

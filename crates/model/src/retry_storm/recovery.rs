@@ -15,7 +15,7 @@ const EVIDENCE: u32 = 10;
 
 /// The counts of a period.
 struct Totals {
-    n_asked: u32,
+    n_arrivals: u32,
     n_answered: u32,
     n_failed: u32,
     /// Whether an attempt was rejected, or served too late.
@@ -26,21 +26,21 @@ impl Totals {
     fn new(slots: &[Slot]) -> Totals {
         let sum = |count: fn(&Slot) -> u32| slots.iter().map(count).sum();
         Totals {
-            n_asked: sum(|slot| slot.n_asked),
+            n_arrivals: sum(|slot| slot.n_arrivals),
             n_answered: sum(|slot| slot.n_answered),
             n_failed: sum(|slot| slot.n_failed),
             has_futile_attempt: slots
                 .iter()
-                .any(|slot| slot.wasted > Tick::ZERO || slot.n_refused + slot.n_cut_off > 0),
+                .any(|slot| slot.wasted > Tick::ZERO || slot.n_refused + slot.n_short_circuited > 0),
         }
     }
 
     fn is_failing(&self) -> bool {
-        self.n_failed * 100 > self.n_asked * BAD_PERCENT
+        self.n_failed * 100 > self.n_arrivals * BAD_PERCENT
     }
 
     fn is_serving(&self) -> bool {
-        !self.is_failing() && self.n_answered >= EVIDENCE && 2 * self.n_answered >= self.n_asked
+        !self.is_failing() && self.n_answered >= EVIDENCE && 2 * self.n_answered >= self.n_arrivals
     }
 }
 
@@ -77,8 +77,8 @@ pub(super) fn recovery(settings: &Settings, slots: &[Slot]) -> Recovery {
 /// Returns whether the service was unable to answer in a second, or `None` if nothing put it to the test.
 fn is_stalled(settings: &Settings, at_s: u64, second: &Totals) -> Option<bool> {
     let start = Tick::from_secs(at_s);
-    let is_in_incident = settings.trouble_at <= start && start + Tick::SECOND <= settings.incident_end();
-    if is_in_incident && matches!(settings.trouble, Incident::Stopped | Incident::Down) {
+    let is_in_incident = settings.incident_start <= start && start + Tick::SECOND <= settings.incident_end();
+    if is_in_incident && matches!(settings.incident, Incident::Stopped | Incident::Down) {
         return Some(true);
     }
     (second.n_answered > 0 || second.has_futile_attempt).then_some(second.n_answered == 0)

@@ -101,7 +101,7 @@ impl ServiceJob {
 
     /// Like [`ServiceJob::new`], with optional inputs.
     pub fn with_options(settings: &Settings, options: &Options) -> ServiceJob {
-        let gaps = distribution(settings.is_random, mean_interval(settings.asked_per_s));
+        let gaps = distribution(settings.is_random, mean_interval(settings.arrival_rate));
         let mean_work = Tick(mean_interval(settings.capacity_per_s).0 * u64::from(settings.n_servers));
         let work = distribution(settings.is_work_random, mean_work);
 
@@ -168,7 +168,7 @@ impl ServiceJob {
     /// Admits a new client, which sends its first attempt.
     fn arrive(&mut self) {
         self.next_arrival_at = self.sample_next_arrival();
-        self.slot().n_asked += 1;
+        self.slot().n_arrivals += 1;
         let earned = u32::from(self.settings.budget_percent.unwrap_or_default());
         self.budget = (self.budget + earned).min(earned * BUDGET_WINDOW);
         if self.options.records_requests {
@@ -213,7 +213,7 @@ impl ServiceJob {
     /// Sends a client's `nth` attempt.
     fn send(&mut self, client: u32, nth: u8) {
         let Some(generation) = self.ask_breaker() else {
-            self.slot().n_cut_off += 1;
+            self.slot().n_short_circuited += 1;
             return self.record_failure(client, self.now);
         };
         self.slot().n_sent += 1;
@@ -273,7 +273,7 @@ impl ServiceJob {
                 State::Open => EventKind::Opened,
                 State::HalfOpen => EventKind::HalfOpen,
             };
-            self.outcome.events.push(Event { at: self.now, what: kind });
+            self.outcome.events.push(Event { at: self.now, kind });
         }
         Some(result)
     }
@@ -294,7 +294,7 @@ impl ServiceJob {
         }
 
         let backoff = BASE_BACKOFF.0 << (nth - 1);
-        match self.settings.pause {
+        match self.settings.backoff {
             RetryBackoff::None => self.send(client, nth + 1),
             RetryBackoff::Doubling => self.retries.push(Reverse((now + Tick(backoff), nth + 1, client))),
             RetryBackoff::Jitter => {
@@ -320,7 +320,7 @@ impl ServiceJob {
     /// Records that a client has given up after its last attempt, sent at `sent`.
     fn record_failure(&mut self, client: u32, sent: Tick) {
         if !std::mem::replace(&mut self.has_failure, true) {
-            self.outcome.events.push(Event { at: self.now, what: EventKind::FirstFailure });
+            self.outcome.events.push(Event { at: self.now, kind: EventKind::FirstFailure });
         }
         self.slot_at(sent).n_failed += 1;
         self.record.give_up(client, self.now, self.options.has_fallback(self.now));
@@ -355,9 +355,9 @@ impl ServiceJob {
     /// Assigns queued requests to idle servers.
     fn dispatch(&mut self) {
         while !self.queue.is_empty() && self.has_idle() {
-            let next = match self.settings.order {
-                QueueDiscipline::OldestFirst => self.queue.pop_front(),
-                QueueDiscipline::NewestFirst => self.queue.pop_back(),
+            let next = match self.settings.queue_discipline {
+                QueueDiscipline::Fifo => self.queue.pop_front(),
+                QueueDiscipline::Lifo => self.queue.pop_back(),
             };
             let Some(number) = next else { return };
 

@@ -14,24 +14,24 @@ fn samples() -> Vec<Settings> {
     let default = Settings { end: Tick(60_000_000), ..Settings::DEFAULT };
     vec![
         default,
-        Settings { n_tries: 4, pause: RetryBackoff::Jitter, budget_percent: Some(20), ..default },
+        Settings { n_tries: 4, backoff: RetryBackoff::Jitter, budget_percent: Some(20), ..default },
         Settings {
-            pause: RetryBackoff::Doubling,
+            backoff: RetryBackoff::Doubling,
             drops_expired: true,
             n_servers: 20,
-            trouble: Incident::Slow,
+            incident: Incident::Slow,
             ..default
         },
         Settings {
             queue_max: Some(1),
-            order: QueueDiscipline::NewestFirst,
+            queue_discipline: QueueDiscipline::Lifo,
             is_random: false,
             is_work_random: false,
             ..default
         },
-        Settings { breaker: Some(Breaker::Polly), trouble: Incident::Shard, ..default },
-        Settings { breaker: Some(Breaker::Gobreaker), trouble: Incident::Down, ..default },
-        Settings { asked_per_s: 1, capacity_per_s: 1, trouble_for: Tick::ZERO, end: Tick::SECOND, ..default },
+        Settings { breaker: Some(Breaker::Polly), incident: Incident::Shard, ..default },
+        Settings { breaker: Some(Breaker::Gobreaker), incident: Incident::Down, ..default },
+        Settings { arrival_rate: 1, capacity_per_s: 1, incident_duration: Tick::ZERO, end: Tick::SECOND, ..default },
     ]
 }
 
@@ -39,13 +39,13 @@ fn samples() -> Vec<Settings> {
 fn every_client_is_answered_failed_or_waiting() {
     for settings in samples() {
         let outcome = job::run(ServiceJob::new(&settings));
-        let (arrivals, sent) = (outcome.sum(|slot| slot.n_asked), outcome.sum(|slot| slot.n_sent));
+        let (arrivals, sent) = (outcome.sum(|slot| slot.n_arrivals), outcome.sum(|slot| slot.n_sent));
         let (answered, failed) = (outcome.sum(|slot| slot.n_answered), outcome.sum(|slot| slot.n_failed));
         let waiting = arrivals - answered - failed;
         // Recent clients may still be waiting, for up to one timeout and backoff per attempt.
         let longest = u64::from(settings.n_tries) * (settings.timeout.0 + (BASE_BACKOFF.0 << settings.n_tries));
-        assert!(waiting <= u64::from(settings.asked_per_s) * 2 * longest / Tick::SECOND.0, "{settings:?}: {waiting}");
-        let short_circuited = outcome.sum(|slot| slot.n_cut_off);
+        assert!(waiting <= u64::from(settings.arrival_rate) * 2 * longest / Tick::SECOND.0, "{settings:?}: {waiting}");
+        let short_circuited = outcome.sum(|slot| slot.n_short_circuited);
         assert!(
             sent + short_circuited >= arrivals && sent <= arrivals * u64::from(settings.n_tries),
             "{settings:?}: {sent}"
@@ -78,11 +78,11 @@ fn a_queue_is_never_longer_than_its_limit() {
 #[test]
 fn events_are_in_chronological_order() {
     let outcome = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..Settings::DEFAULT }));
-    let sentences: Vec<String> = outcome.events.iter().map(|event| event.what.to_string()).collect();
+    let sentences: Vec<String> = outcome.events.iter().map(|event| event.kind.to_string()).collect();
     assert_eq!(sentences.first().map(String::as_str), Some("the service stops"));
     assert_eq!(sentences.last().map(String::as_str), Some("people get answers again"), "{sentences:#?}");
     assert!(outcome.events.is_sorted_by_key(|event| event.at));
-    assert!(outcome.events.iter().any(|event| event.what == EventKind::HalfOpen));
+    assert!(outcome.events.iter().any(|event| event.kind == EventKind::HalfOpen));
 }
 
 fn ms(ms: u64) -> Tick {
@@ -91,12 +91,12 @@ fn ms(ms: u64) -> Tick {
 
 /// A client arrives every 250 ms and needs 200 ms of work. The server stalls from 2 s to 6 s.
 const SMALL: Settings = Settings {
-    asked_per_s: 4,
+    arrival_rate: 4,
     capacity_per_s: 5,
     is_random: false,
     is_work_random: false,
-    trouble_at: Tick(2_000_000),
-    trouble_for: Tick(4_000_000),
+    incident_start: Tick(2_000_000),
+    incident_duration: Tick(4_000_000),
     end: Tick(15_000_000),
     ..Settings::DEFAULT
 };
@@ -125,13 +125,14 @@ fn a_lull_in_failures_under_a_light_load_is_no_recovery() {
 #[test]
 fn the_record_agrees_with_the_counts_and_does_not_change_them() {
     for settings in samples() {
-        let settings = Settings { asked_per_s: 8, capacity_per_s: 10, ..settings };
+        let settings = Settings { arrival_rate: 8, capacity_per_s: 10, ..settings };
         let (outcome, record) = job::run(RecordingJob::new(&settings, &recording()));
         assert_eq!(outcome, job::run(ServiceJob::new(&settings)));
         let replies: Vec<Reply> = record.clients.iter().filter_map(|client| Some(client.ended?.1)).collect();
         let n_answered = replies.iter().filter(|reply| **reply == Reply::Answered).count();
         let counted = [record.clients.len(), record.attempts.len(), n_answered, replies.len() - n_answered];
-        let counters: [fn(&Slot) -> u32; 4] = [|it| it.n_asked, |it| it.n_sent, |it| it.n_answered, |it| it.n_failed];
+        let counters: [fn(&Slot) -> u32; 4] =
+            [|it| it.n_arrivals, |it| it.n_sent, |it| it.n_answered, |it| it.n_failed];
         assert_eq!(counted.map(|n| n as u64), counters.map(|count| outcome.sum(count)), "{settings:?}");
         for (nth, slot) in (1..).zip(&outcome.slots) {
             assert_eq!(n_queued(&record, Tick(nth * SLOT.0 - 1)), slot.n_waiting, "{settings:?}, slot {nth}");
@@ -143,10 +144,11 @@ fn the_record_agrees_with_the_counts_and_does_not_change_them() {
 /// and four retries are queued. They take 2.4 s from 6 s. The client at 9 s makes the trial call.
 #[test]
 fn a_tuned_breaker_opens_after_five_failures_and_its_trial_closes_it() {
-    let rules = Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: ms(5_000), n_trials: 1 };
+    let rules =
+        Defaults { window: Window::Consecutive, failed_percent: 100, n_min: 5, open_for: ms(5_000), n_trials: 1 };
     let settings = Settings { breaker: Some(Breaker::Gobreaker), ..SMALL };
     let (outcome, record) = job::run(RecordingJob::new(&settings, &Options { breaker: Some(rules), ..recording() }));
-    let time_of = |kind| outcome.events.iter().find(|event| event.what == kind).map(|event| event.at);
+    let time_of = |kind| outcome.events.iter().find(|event| event.kind == kind).map(|event| event.at);
     let changes = [EventKind::Opened, EventKind::HalfOpen, EventKind::Closed].map(time_of);
     assert_eq!(changes, [4_000, 9_000, 9_200].map(|at| Some(ms(at))));
     assert_eq!([2_900, 3_000, 3_600, 3_900].map(|at| record.failure_count(ms(at)).n_failed), [0, 1, 3, 4]);
@@ -169,13 +171,13 @@ fn a_fallback_relabels_failures_and_is_no_goodput() {
 
 #[test]
 fn an_earlier_outage_acts_like_the_incident() {
-    let later = Settings { trouble_at: ms(12_000), trouble_for: ms(1_000), ..SMALL };
+    let later = Settings { incident_start: ms(12_000), incident_duration: ms(1_000), ..SMALL };
     let earlier = Outage::new(Incident::Stopped, ms(2_000)..ms(6_000));
     let options = Options { earlier_outages: vec![earlier], ..Options::default() };
     let both = job::run(ServiceJob::with_options(&later, &options));
     assert_eq!(both.slots[..120], job::run(ServiceJob::new(&SMALL)).slots[..120]);
     assert!(both.slots[120..130].iter().all(|slot| slot.worked == Tick::ZERO));
-    let ends = both.events.iter().filter(|event| event.what == EventKind::TroubleOver);
+    let ends = both.events.iter().filter(|event| event.kind == EventKind::IncidentOver);
     assert_eq!(ends.map(|event| event.at).collect::<Vec<_>>(), [ms(6_000), ms(13_000)]);
 }
 

@@ -7,7 +7,7 @@
 //! write pages, fsync        a power cut before the fsync can leave versions 2 1 1 on disk: a torn update
 //! ```
 //!
-//! [`cuts`] treats each step as the last and enumerates every disk state that is possible then. Each state is
+//! [`crash_points`] treats each step as the last and enumerates every disk state that is possible then. Each state is
 //! recovered: if the log has a complete entry, it is redone over the pages. There is no randomness, so a property that
 //! holds for all these states always holds. The simulator is not used because it knows when a machine crashes, but not
 //! which blocks have reached the disk.
@@ -27,16 +27,13 @@ pub enum Step {
     /// Writes the new pages to the log, followed by an end marker (the commit record).
     Log,
     /// Fsyncs the log.
-    #[doc(alias = "fsync_log")]
-    ForceLog,
+    FsyncLog,
     /// Acknowledges the update to the client.
-    #[doc(alias = "ack")]
-    Tell,
+    Ack,
     /// Writes the new pages in place.
     Pages,
     /// Fsyncs the pages.
-    #[doc(alias = "fsync_pages")]
-    ForcePages,
+    FsyncPages,
     /// Removes the end marker from the log, so that recovery ignores the entry.
     Clear,
 }
@@ -62,8 +59,7 @@ pub struct Plan {
     /// Whether recovery verifies a checksum, and so detects an incomplete log entry.
     pub has_checksum: bool,
     /// Behaviour of fsync.
-    #[doc(alias = "fsync")]
-    pub force: FsyncMode,
+    pub fsync: FsyncMode,
 }
 
 /// Maximum number of pages in an update. Each further block doubles the number of disk states.
@@ -73,8 +69,7 @@ pub const PAGES_MAX: u8 = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Disk {
     /// Whether the update had been acknowledged to the client.
-    #[doc(alias = "is_acked")]
-    pub is_told: bool,
+    pub is_acked: bool,
     /// Bit mask of the pages that are new on disk.
     pages: u8,
     /// Bit mask of the pages in the log, plus [`END`] for the end marker.
@@ -101,8 +96,7 @@ pub enum RecoveryResult {
     /// The update is complete.
     New,
     /// A torn update: the pages are inconsistent.
-    #[doc(alias = "torn")]
-    Half,
+    Torn,
     /// The update is absent, although it was acknowledged.
     Lost,
 }
@@ -208,9 +202,9 @@ impl Disk {
         let is_all = |page: Page| self.recovered(plan).all(|other| other == page);
         match (is_all(Page::New), is_all(Page::Old)) {
             (true, _) => RecoveryResult::New,
-            (_, true) if self.is_told => RecoveryResult::Lost,
+            (_, true) if self.is_acked => RecoveryResult::Lost,
             (_, true) => RecoveryResult::Old,
-            _ => RecoveryResult::Half,
+            _ => RecoveryResult::Torn,
         }
     }
 }
@@ -238,11 +232,10 @@ enum SyncState {
 }
 
 /// Returns the possible disk states for a power cut after each step.
-#[doc(alias = "crash_points")]
-pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
+pub fn crash_points(plan: &Plan) -> Vec<CrashPoint> {
     let mut writes: Vec<Write> = Vec::new();
     let mut is_acked = false;
-    let mut will_fail = plan.force == FsyncMode::FailsOnce;
+    let mut will_fail = plan.fsync == FsyncMode::FailsOnce;
     let crash_point = |step: &Step| {
         let pages = (0..PAGES_MAX).map(|page| 1 << page).filter(|bit| page_mask(plan) & bit != 0);
         let log_write = |bit| Write { is_log: true, bit, is_set: true, state: SyncState::Dirty };
@@ -251,10 +244,10 @@ pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
             Step::Log => writes.extend(pages.chain([END]).map(log_write)),
             Step::Pages => writes.extend(pages.map(page_write)),
             Step::Clear => writes.push(Write { is_set: false, ..log_write(END) }),
-            Step::Tell => is_acked = true,
-            Step::ForceLog | Step::ForcePages if plan.force == FsyncMode::Lies => {}
-            Step::ForceLog | Step::ForcePages => {
-                let is_log = *step == Step::ForceLog;
+            Step::Ack => is_acked = true,
+            Step::FsyncLog | Step::FsyncPages if plan.fsync == FsyncMode::Lies => {}
+            Step::FsyncLog | Step::FsyncPages => {
+                let is_log = *step == Step::FsyncLog;
                 let state = if will_fail { SyncState::Abandoned } else { SyncState::OnDisk };
                 for write in writes.iter_mut().filter(|write| write.is_log == is_log && write.state == SyncState::Dirty)
                 {
@@ -271,7 +264,7 @@ pub fn cuts(plan: &Plan) -> Vec<CrashPoint> {
 
 /// Enumerates the disk states that these writes can leave, with every subset of the unsynced ones applied.
 fn possible_disks(writes: &[Write], is_acked: bool) -> Vec<Disk> {
-    let mut disks = BTreeSet::from([Disk { is_told: is_acked, pages: 0, log: 0 }]);
+    let mut disks = BTreeSet::from([Disk { is_acked, pages: 0, log: 0 }]);
     for write in writes {
         let written = disks.iter().map(|disk| {
             let mut disk = *disk;
@@ -295,21 +288,21 @@ pub fn all_disks(cuts: &[CrashPoint]) -> BTreeSet<Disk> {
 
 #[cfg(test)]
 mod tests {
-    use super::Step::{Clear, ForceLog, ForcePages, Log, Pages, Tell};
+    use super::Step::{Ack, Clear, FsyncLog, FsyncPages, Log, Pages};
     use super::*;
 
-    const IN_PLACE: &[Step] = &[Pages, ForcePages, Tell];
-    const LOGGED: &[Step] = &[Log, ForceLog, Tell, Pages, ForcePages, Clear];
+    const IN_PLACE: &[Step] = &[Pages, FsyncPages, Ack];
+    const LOGGED: &[Step] = &[Log, FsyncLog, Ack, Pages, FsyncPages, Clear];
 
     fn plan(steps: &[Step]) -> Plan {
-        Plan { steps: steps.to_vec(), n_pages: 3, has_checksum: true, force: FsyncMode::Works }
+        Plan { steps: steps.to_vec(), n_pages: 3, has_checksum: true, fsync: FsyncMode::Works }
     }
 
     /// Counts the possible disk states: all, the torn ones, and those with a lost update.
     fn count(plan: &Plan) -> [usize; 3] {
-        let disks = all_disks(&cuts(plan));
+        let disks = all_disks(&crash_points(plan));
         let with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
-        [disks.len(), with(RecoveryResult::Half), with(RecoveryResult::Lost)]
+        [disks.len(), with(RecoveryResult::Torn), with(RecoveryResult::Lost)]
     }
 
     /// The figures come from an independent enumeration in Python, which uses lists of blocks instead of bit masks.
@@ -319,11 +312,11 @@ mod tests {
             ("in place", plan(IN_PLACE), [9, 6, 0]),
             ("a log without a checksum", Plan { has_checksum: false, ..plan(LOGGED) }, [25, 7, 0]),
             ("a log", plan(LOGGED), [25, 0, 0]),
-            ("ack before the fsync", plan(&[Log, Tell, ForceLog, Pages, ForcePages, Clear]), [40, 0, 15]),
-            ("pages before the fsync", plan(&[Log, Pages, ForceLog, Tell, ForcePages, Clear]), [137, 90, 0]),
-            ("cleared too early", plan(&[Log, ForceLog, Tell, Pages, Clear, ForcePages]), [32, 6, 1]),
-            ("a disk that lies", Plan { force: FsyncMode::Lies, ..plan(LOGGED) }, [144, 90, 15]),
-            ("an fsync that fails once", Plan { force: FsyncMode::FailsOnce, ..plan(LOGGED) }, [144, 90, 15]),
+            ("ack before the fsync", plan(&[Log, Ack, FsyncLog, Pages, FsyncPages, Clear]), [40, 0, 15]),
+            ("pages before the fsync", plan(&[Log, Pages, FsyncLog, Ack, FsyncPages, Clear]), [137, 90, 0]),
+            ("cleared too early", plan(&[Log, FsyncLog, Ack, Pages, Clear, FsyncPages]), [32, 6, 1]),
+            ("a disk that lies", Plan { fsync: FsyncMode::Lies, ..plan(LOGGED) }, [144, 90, 15]),
+            ("an fsync that fails once", Plan { fsync: FsyncMode::FailsOnce, ..plan(LOGGED) }, [144, 90, 15]),
         ];
         for (name, plan, expected) in table {
             assert_eq!(count(plan), *expected, "{name}");
@@ -334,11 +327,11 @@ mod tests {
     /// Our model also allows some blocks to have arrived, so filter those out.
     #[test]
     fn failed_fsync_that_wrote_nothing_leaves_fewer_states() {
-        let plan = Plan { force: FsyncMode::FailsOnce, ..plan(LOGGED) };
+        let plan = Plan { fsync: FsyncMode::FailsOnce, ..plan(LOGGED) };
         let disks: Vec<Disk> =
-            all_disks(&cuts(&plan)).into_iter().filter(|disk| !disk.is_told || disk.log == 0).collect();
+            all_disks(&crash_points(&plan)).into_iter().filter(|disk| !disk.is_acked || disk.log == 0).collect();
         let with = |result| disks.iter().filter(|disk| disk.recovery_result(&plan) == result).count();
-        assert_eq!([disks.len(), with(RecoveryResult::Half), with(RecoveryResult::Lost)], [24, 6, 1]);
+        assert_eq!([disks.len(), with(RecoveryResult::Torn), with(RecoveryResult::Lost)], [24, 6, 1]);
     }
 
     #[test]
@@ -366,9 +359,9 @@ mod tests {
     #[test]
     fn a_block_is_uncertain_from_its_write_until_its_fsync() {
         orders(&mut Vec::new(), &mut |steps| {
-            let Some(cut) = cuts(&plan(steps)).pop() else { return };
+            let Some(cut) = crash_points(&plan(steps)).pop() else { return };
             for block in Block::all(3) {
-                let (write, fsync) = if block.is_log() { (Log, ForceLog) } else { (Pages, ForcePages) };
+                let (write, fsync) = if block.is_log() { (Log, FsyncLog) } else { (Pages, FsyncPages) };
                 let position = |step| steps.iter().position(|other| *other == step);
                 let cleared = position(Clear).filter(|at| block == Block::COMMIT && Some(*at) > position(write));
                 let cached = position(write).map(|_| cleared.is_none());
@@ -384,7 +377,7 @@ mod tests {
 
     #[test]
     fn a_checksum_stops_the_redo_of_an_incomplete_log() {
-        let disks = &cuts(&plan(&[Log]))[0].disks;
+        let disks = &crash_points(&plan(&[Log]))[0].disks;
         let n_redone = |has_checksum| {
             let plan = Plan { has_checksum, ..plan(&[Log]) };
             disks.iter().filter(|disk| disk.is_redone(&plan)).count()
@@ -399,17 +392,17 @@ mod tests {
         orders(&mut Vec::new(), &mut |steps| {
             let position = |step| steps.iter().position(|other| *other == step);
             let is_before = |first, then| position(then).is_none_or(|then| position(first).is_some_and(|at| at < then));
-            let is_in_log = |then| is_before(Log, ForceLog) && is_before(ForceLog, then);
-            let is_in_place = is_before(Pages, ForcePages);
+            let is_in_log = |then| is_before(Log, FsyncLog) && is_before(FsyncLog, then);
+            let is_in_place = is_before(Pages, FsyncPages);
             let [_, n_torn, n_lost] = count(&plan(steps));
             // Write pages only once the log is durable, and clear the log only once the pages are.
-            let is_cleared_late = is_in_place && is_before(ForcePages, Clear);
-            if is_in_log(Pages) && is_in_log(Tell) && is_cleared_late {
+            let is_cleared_late = is_in_place && is_before(FsyncPages, Clear);
+            if is_in_log(Pages) && is_in_log(Ack) && is_cleared_late {
                 assert_eq!((n_torn, n_lost), (0, 0), "{steps:?}");
                 n_safe += 1;
             }
-            if position(Tell)
-                .is_some_and(|ack_at| !steps[..ack_at].iter().any(|step| matches!(step, ForceLog | ForcePages)))
+            if position(Ack)
+                .is_some_and(|ack_at| !steps[..ack_at].iter().any(|step| matches!(step, FsyncLog | FsyncPages)))
             {
                 assert!(n_lost > 0, "no fsync before the ack: {steps:?}");
             }

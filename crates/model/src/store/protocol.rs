@@ -329,7 +329,7 @@ impl Protocol for Store {
 
 impl Explainable for Store {
     fn rules(&self, operation: &Operation) -> Rules {
-        let client = if operation.action.is_write() { Client::Writer } else { Client::Reader };
+        let client = if operation.command.is_write() { Client::Writer } else { Client::Reader };
         let position = self.keys.iter().find(|key| key.name == operation.key).map_or(0, |key| key.position);
         let plan = self.cluster.plan(client, position, &Faults::default());
         let replicas = |nodes: u32| set_of(members(nodes).map(|node| self.addresses().of_node(node)));

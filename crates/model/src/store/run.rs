@@ -112,7 +112,7 @@ impl StoreRun {
     fn read_notes(&mut self, addresses: Addresses) {
         let operations = &self.trace.operations;
         for event in &self.trace.events {
-            let EventKind::Noted { replica, note } = event.what else { continue };
+            let EventKind::Noted { replica, note } = event.kind else { continue };
             match &self.trace.notes[note as usize] {
                 Note::Planned(op, plan) => self.requests.push(record(&operations[op.0 as usize], plan)),
                 Note::Counted(op, node) => self.requests[op.0 as usize].counted.push((event.at, *node)),
@@ -162,7 +162,7 @@ impl StoreRun {
 }
 
 fn record(operation: &Operation, plan: &Plan) -> RequestRecord {
-    let (client, value) = match &operation.action {
+    let (client, value) = match &operation.command {
         Command::Write(value) => (Client::Writer, Value::number(Some(value))),
         _ => (Client::Reader, number(operation.outcome.seen().first())),
     };
@@ -188,10 +188,10 @@ fn hops(trace: &Trace<Store>, addresses: Addresses) -> Vec<Hop> {
         let node = addresses.node_at(if is_reply { record.from } else { record.to }.replica()?);
         let sent = record.sent;
         let due = record.due;
-        let is_cut = record.fate == DeliveryStatus::Cut;
+        let is_cut = record.status == DeliveryStatus::Partitioned;
         Some(Hop { request: op.0 as usize, node, is_reply, value, sent, due, is_cut })
     };
-    trace.journeys.iter().zip(&trace.parcels).filter_map(hop).collect()
+    trace.messages.iter().zip(&trace.payloads).filter_map(hop).collect()
 }
 
 /// Expands the faults of zones and regions into the simulator's crashes and partitions.
@@ -269,7 +269,7 @@ fn setup(epochs: &[Epoch], n_regions: u8, addresses: Addresses) -> Setup {
         n_replicas: n_regions * addresses.site_size(),
         n_clients: 2,
         network,
-        patience: cluster.timeout() + Tick::MILLISECOND,
+        client_timeout: cluster.timeout() + Tick::MILLISECOND,
         n_events_max: EVENTS_MAX,
         steps: steps(epochs, addresses),
         ..Setup::default()

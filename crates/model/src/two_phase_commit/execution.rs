@@ -111,10 +111,10 @@ impl Execution {
         }
         if crash.is_some() {
             execution.events.push(CommitEvent::Crash);
-            if plan.keeper == DecisionStore::Majority {
+            if plan.decision_store == DecisionStore::Majority {
                 execution.recover(CommitEvent::TakeOver, execution.tally());
             }
-            execution.time_out(plan.silence);
+            execution.time_out(plan.in_doubt_policy);
         }
         execution
     }
@@ -147,11 +147,11 @@ impl Execution {
     /// Returns the participants' final states.
     pub fn result(&self) -> CommitRun {
         let state = |outcome| match outcome {
-            Some((Decision::Commit, _)) => TxnState::Changed,
-            Some((Decision::Abort, _)) => TxnState::Unchanged,
-            None => TxnState::Waits,
+            Some((Decision::Commit, _)) => TxnState::Committed,
+            Some((Decision::Abort, _)) => TxnState::Aborted,
+            None => TxnState::Blocked,
         };
-        CommitRun { crash: self.crash, fates: self.outcomes.map(state) }
+        CommitRun { crash: self.crash, states: self.outcomes.map(state) }
     }
 
     /// Compares the participants' outcomes with each other and with the coordinator's log.
@@ -183,7 +183,7 @@ impl Execution {
 
     fn perform(&mut self, plan: &Plan, step: Step) {
         match step {
-            Step::Ask(participant) => {
+            Step::Prepare(participant) => {
                 let is_yes = !(plan.has_refusal && participant == B);
                 self.events
                     .extend([CommitEvent::Prepare(participant), CommitEvent::Vote { from: participant, is_yes }]);
@@ -274,13 +274,16 @@ mod tests {
     use super::Decision::{Abort, Commit};
     use super::*;
 
-    const PLAN: Plan = Plan { keeper: DecisionStore::Coordinator, silence: InDoubtPolicy::Wait, has_refusal: false };
+    const PLAN: Plan =
+        Plan { decision_store: DecisionStore::Coordinator, in_doubt_policy: InDoubtPolicy::Wait, has_refusal: false };
 
     fn all_plans() -> Vec<Plan> {
         let mut plans = Vec::new();
-        for keeper in [DecisionStore::Coordinator, DecisionStore::Majority] {
-            for silence in [InDoubtPolicy::Wait, InDoubtPolicy::Ask, InDoubtPolicy::Abort, InDoubtPolicy::Commit] {
-                plans.extend([false, true].map(|has_refusal| Plan { keeper, silence, has_refusal }));
+        for decision_store in [DecisionStore::Coordinator, DecisionStore::Majority] {
+            for in_doubt_policy in
+                [InDoubtPolicy::Wait, InDoubtPolicy::Ask, InDoubtPolicy::Abort, InDoubtPolicy::Commit]
+            {
+                plans.extend([false, true].map(|has_refusal| Plan { decision_store, in_doubt_policy, has_refusal }));
             }
         }
         plans
@@ -294,7 +297,7 @@ mod tests {
                 let execution = Execution::new(&plan, expected.crash);
                 assert_eq!(execution.result(), expected, "{plan:?}");
                 assert_eq!(execution.verdict() == Verdict::NotAtomic, !expected.is_atomic(), "{plan:?}");
-                assert_eq!(execution.with_restart().blocks(), expected.has_waiting(), "{plan:?}");
+                assert_eq!(execution.with_restart().blocks(), expected.is_blocked(), "{plan:?}");
             }
         }
     }
@@ -325,7 +328,7 @@ mod tests {
 
     #[test]
     fn participants_can_agree_with_each_other_and_contradict_the_log() {
-        let guess = |silence, crash| Execution::new(&Plan { silence, ..PLAN }, Some(crash));
+        let guess = |in_doubt_policy, crash| Execution::new(&Plan { in_doubt_policy, ..PLAN }, Some(crash));
         assert_eq!(guess(InDoubtPolicy::Abort, 2).verdict(), Verdict::Agreed(Abort));
         assert_eq!(guess(InDoubtPolicy::Abort, 3).verdict(), Verdict::AgainstLog(Abort));
         assert_eq!(guess(InDoubtPolicy::Commit, 2).verdict(), Verdict::Agreed(Commit));

@@ -48,12 +48,10 @@ pub enum InDoubtPolicy {
 /// Configuration of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// Decision store: where the votes and the decision are persisted.
-    #[doc(alias = "decision_store")]
-    pub keeper: DecisionStore,
+    /// Where the votes and the decision are persisted.
+    pub decision_store: DecisionStore,
     /// In-doubt policy of the participants.
-    #[doc(alias = "in_doubt_policy")]
-    pub silence: InDoubtPolicy,
+    pub in_doubt_policy: InDoubtPolicy,
     /// Whether B votes no, for example because its account is closed.
     pub has_refusal: bool,
 }
@@ -77,25 +75,21 @@ use Participant::{A, B};
 /// A step of the coordinator: send a prepare request, log the decision, or send the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    #[doc(alias = "prepare")]
-    Ask(Participant),
+    Prepare(Participant),
     Decide,
     Tell(Participant),
 }
 
 /// The coordinator's steps in a run without a crash.
-pub const STEPS: [Step; 5] = [Step::Ask(A), Step::Ask(B), Step::Decide, Step::Tell(A), Step::Tell(B)];
+pub const STEPS: [Step; 5] = [Step::Prepare(A), Step::Prepare(B), Step::Decide, Step::Tell(A), Step::Tell(B)];
 
 /// Final state of the transaction at one participant: committed, aborted or blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TxnState {
-    #[doc(alias = "committed")]
-    Changed,
-    #[doc(alias = "aborted")]
-    Unchanged,
+    Committed,
+    Aborted,
     /// Blocked in doubt, holding its locks until the coordinator recovers.
-    #[doc(alias = "blocked")]
-    Waits,
+    Blocked,
 }
 
 /// Result of one transaction.
@@ -104,19 +98,18 @@ pub struct CommitRun {
     /// The crash point, if any: index of the step of [`STEPS`] before which the coordinator crashed.
     pub crash: Option<usize>,
     /// Transaction states at A and B.
-    pub fates: [TxnState; 2],
+    pub states: [TxnState; 2],
 }
 
 impl CommitRun {
     /// Returns whether atomicity holds. A blocked participant will follow the decision, so it matches either outcome.
     pub fn is_atomic(&self) -> bool {
-        !(self.fates.contains(&TxnState::Changed) && self.fates.contains(&TxnState::Unchanged))
+        !(self.states.contains(&TxnState::Committed) && self.states.contains(&TxnState::Aborted))
     }
 
     /// Returns whether any participant is blocked.
-    #[doc(alias = "is_blocked")]
-    pub fn has_waiting(&self) -> bool {
-        self.fates.contains(&TxnState::Waits)
+    pub fn is_blocked(&self) -> bool {
+        self.states.contains(&TxnState::Blocked)
     }
 }
 
@@ -128,56 +121,57 @@ pub fn table(plan: &Plan) -> Vec<CommitRun> {
 /// Runs the plan with a coordinator crash just before the given step of [`STEPS`], or without a crash.
 pub fn run(plan: &Plan, crash: Option<usize>) -> CommitRun {
     let done = &STEPS[..crash.unwrap_or(STEPS.len())];
-    let fates = match plan.keeper {
+    let states = match plan.decision_store {
         DecisionStore::Coordinator => [A, B].map(|participant| fate_alone(plan, done, participant)),
         // The replacement coordinator finds every vote that was cast, and treats a missing vote as no.
-        DecisionStore::Majority if can_abort(plan, done, A) || can_abort(plan, done, B) => [TxnState::Unchanged; 2],
-        DecisionStore::Majority => [TxnState::Changed; 2],
+        DecisionStore::Majority if can_abort(plan, done, A) || can_abort(plan, done, B) => [TxnState::Aborted; 2],
+        DecisionStore::Majority => [TxnState::Committed; 2],
     };
-    CommitRun { crash, fates }
+    CommitRun { crash, states }
 }
 
 /// Returns a participant's fate if no coordinator takes over after the steps that are `done`.
 fn fate_alone(plan: &Plan, done: &[Step], participant: Participant) -> TxnState {
-    if let Some(fate) = certain_fate(plan, done, participant) {
-        return fate;
+    if let Some(state) = certain_state(plan, done, participant) {
+        return state;
     }
-    match plan.silence {
-        InDoubtPolicy::Wait => TxnState::Waits,
-        InDoubtPolicy::Abort => TxnState::Unchanged,
-        InDoubtPolicy::Commit => TxnState::Changed,
-        InDoubtPolicy::Ask => certain_fate(plan, done, participant.peer()).unwrap_or(TxnState::Waits),
+    match plan.in_doubt_policy {
+        InDoubtPolicy::Wait => TxnState::Blocked,
+        InDoubtPolicy::Abort => TxnState::Aborted,
+        InDoubtPolicy::Commit => TxnState::Committed,
+        InDoubtPolicy::Ask => certain_state(plan, done, participant.peer()).unwrap_or(TxnState::Blocked),
     }
 }
 
 /// Returns a participant's fate, unless it is in doubt.
-fn certain_fate(plan: &Plan, done: &[Step], participant: Participant) -> Option<TxnState> {
+fn certain_state(plan: &Plan, done: &[Step], participant: Participant) -> Option<TxnState> {
     let knows_decision = done.contains(&Step::Tell(participant));
     if knows_decision {
-        return Some(if plan.has_refusal { TxnState::Unchanged } else { TxnState::Changed });
+        return Some(if plan.has_refusal { TxnState::Aborted } else { TxnState::Committed });
     }
-    can_abort(plan, done, participant).then_some(TxnState::Unchanged)
+    can_abort(plan, done, participant).then_some(TxnState::Aborted)
 }
 
 /// Returns whether a participant has not voted yes, and so can force an abort.
 fn can_abort(plan: &Plan, done: &[Step], participant: Participant) -> bool {
-    !done.contains(&Step::Ask(participant)) || plan.has_refusal && participant == B
+    !done.contains(&Step::Prepare(participant)) || plan.has_refusal && participant == B
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const PLAN: Plan = Plan { keeper: DecisionStore::Coordinator, silence: InDoubtPolicy::Wait, has_refusal: false };
+    const PLAN: Plan =
+        Plan { decision_store: DecisionStore::Coordinator, in_doubt_policy: InDoubtPolicy::Wait, has_refusal: false };
 
     /// Encodes each row as one letter per participant: changed, unchanged or waits.
     fn outcomes(plan: Plan) -> Vec<String> {
         let letter = |state: &TxnState| match state {
-            TxnState::Changed => 'c',
-            TxnState::Unchanged => 'u',
-            TxnState::Waits => 'w',
+            TxnState::Committed => 'c',
+            TxnState::Aborted => 'u',
+            TxnState::Blocked => 'w',
         };
-        table(&plan).iter().map(|run| run.fates.iter().map(letter).collect()).collect()
+        table(&plan).iter().map(|run| run.states.iter().map(letter).collect()).collect()
     }
 
     #[test]
@@ -185,13 +179,13 @@ mod tests {
         let table = [
             // no crash, before: ask A, ask B, decide, tell A, tell B
             (PLAN, "cc uu wu ww ww cw"),
-            (Plan { silence: InDoubtPolicy::Ask, ..PLAN }, "cc uu uu ww ww cc"),
-            (Plan { silence: InDoubtPolicy::Abort, ..PLAN }, "cc uu uu uu uu cu"),
-            (Plan { silence: InDoubtPolicy::Commit, ..PLAN }, "cc uu cu cc cc cc"),
-            (Plan { keeper: DecisionStore::Majority, ..PLAN }, "cc uu uu cc cc cc"),
+            (Plan { in_doubt_policy: InDoubtPolicy::Ask, ..PLAN }, "cc uu uu ww ww cc"),
+            (Plan { in_doubt_policy: InDoubtPolicy::Abort, ..PLAN }, "cc uu uu uu uu cu"),
+            (Plan { in_doubt_policy: InDoubtPolicy::Commit, ..PLAN }, "cc uu cu cc cc cc"),
+            (Plan { decision_store: DecisionStore::Majority, ..PLAN }, "cc uu uu cc cc cc"),
             (Plan { has_refusal: true, ..PLAN }, "uu uu wu wu wu uu"),
-            (Plan { has_refusal: true, silence: InDoubtPolicy::Commit, ..PLAN }, "uu uu cu cu cu uu"),
-            (Plan { has_refusal: true, keeper: DecisionStore::Majority, ..PLAN }, "uu uu uu uu uu uu"),
+            (Plan { has_refusal: true, in_doubt_policy: InDoubtPolicy::Commit, ..PLAN }, "uu uu cu cu cu uu"),
+            (Plan { has_refusal: true, decision_store: DecisionStore::Majority, ..PLAN }, "uu uu uu uu uu uu"),
         ];
         for (plan, expected) in table {
             assert_eq!(outcomes(plan).join(" "), expected, "{plan:?}");
@@ -200,11 +194,11 @@ mod tests {
 
     #[test]
     fn only_a_replicated_decision_is_atomic_and_non_blocking() {
-        let is_good = |run: &CommitRun| run.is_atomic() && !run.has_waiting();
-        for silence in [InDoubtPolicy::Wait, InDoubtPolicy::Ask, InDoubtPolicy::Abort, InDoubtPolicy::Commit] {
-            let plan = Plan { silence, ..PLAN };
+        let is_good = |run: &CommitRun| run.is_atomic() && !run.is_blocked();
+        for in_doubt_policy in [InDoubtPolicy::Wait, InDoubtPolicy::Ask, InDoubtPolicy::Abort, InDoubtPolicy::Commit] {
+            let plan = Plan { in_doubt_policy, ..PLAN };
             assert!(!table(&plan).iter().all(is_good), "{plan:?}");
-            assert!(table(&Plan { keeper: DecisionStore::Majority, ..plan }).iter().all(is_good), "{plan:?}");
+            assert!(table(&Plan { decision_store: DecisionStore::Majority, ..plan }).iter().all(is_good), "{plan:?}");
         }
     }
 }

@@ -17,7 +17,7 @@ pub fn is_linearizable(history: &[Operation]) -> bool {
 
 /// Returns whether an operation constrains the linearization. Unanswered reads and refused operations do not.
 fn is_relevant(operation: &Operation) -> bool {
-    operation.outcome.is_answer() || operation.action.is_write() && operation.outcome.may_have_effect()
+    operation.outcome.is_answer() || operation.command.is_write() && operation.outcome.may_have_effect()
 }
 
 /// Returns whether the operations not in the bitmask `done` can be linearized, starting from the register's value.
@@ -34,9 +34,9 @@ fn has_order(all: &[&Operation], done: u64, register: Option<&ReadValue>, tried:
     let can_be_next = |at: usize| is_open(at) && first_end.is_none_or(|end| all[at].invoked <= end);
     (0..all.len()).filter(|at| can_be_next(*at)).any(|at| {
         let operation = all[at];
-        let result = operation.action.apply(register.map(|seen| &seen.value));
+        let result = operation.command.apply(register.map(|seen| &seen.value));
         let result = result.map(|value| ReadValue { value, write: operation.id });
-        let is_consistent = match (&operation.outcome, &operation.action) {
+        let is_consistent = match (&operation.outcome, &operation.command) {
             (Outcome::Done(_), Command::Write(_)) => true,
             (Outcome::Done(seen), Command::Read) => seen.iter().eq(register),
             (Outcome::Done(seen), _) => seen.iter().eq(register) && result.is_some(),

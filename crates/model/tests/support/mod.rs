@@ -25,7 +25,7 @@ use faultline_model::protocols::single_leader::{Apply, Failover, Reads, SingleLe
 use faultline_model::scenario::parse_steps;
 use faultline_model::tick::{Tick, parse_duration};
 use faultline_model::trace::Recording;
-use faultline_model::world::{Routing, Run, Setup, TIME_MAX, World, run, run_until};
+use faultline_model::world::{Routing, Run, Setup, Simulator, TIME_MAX, run, run_until};
 
 const CONFLICTS: [Conflicts; 3] = [Conflicts::LastWriteWins, Conflicts::Siblings, Conflicts::Merge];
 
@@ -147,7 +147,8 @@ fn parse_multi_leader(params: &mut Params, setup: &mut Setup) -> MultiLeader {
     config
 }
 
-/// The election timeout ranges from `timeout=` to `spread=` longer. `without=newest-log` disables that safety rule.
+/// The election timeout ranges from `timeout=` to `spread=` longer. `without=election-restriction` disables that safety
+/// rule.
 fn parse_raft(params: &mut Params, timeout: Tick) -> Raft {
     let rules = params.take("without").map_or(SafetyRules::ALL, |name| {
         let name = name.replace('-', "");
@@ -156,7 +157,7 @@ fn parse_raft(params: &mut Params, timeout: Tick) -> Raft {
     });
     Raft {
         heartbeat: params.time("heartbeat", 20),
-        timeout: (timeout, timeout + params.time("spread", 50)),
+        election_timeout: (timeout, timeout + params.time("spread", 50)),
         rules,
         has_pre_vote: params.choice("pre-vote", &[false, true]),
         ..Raft::new(params.number("n", 3))
@@ -190,7 +191,7 @@ fn parse_network(line: &str, setup: &mut Setup) {
     let (_, mut params) = Params::parse(line);
     setup.seed = params.number("seed", setup.seed);
     setup.n_clients = params.number("clients", setup.n_clients);
-    setup.patience = params.time("patience", setup.patience.0 / 1000);
+    setup.client_timeout = params.time("patience", setup.client_timeout.0 / 1000);
     setup.settle = params.time("settle", 0);
     setup.n_events_max = params.number("events", setup.n_events_max);
     setup.routing = params.choice("routing", &[Routing::Own, Routing::Sticky, Routing::Rotate]);
@@ -282,10 +283,10 @@ impl Runner for RunMode {
             RunMode::Whole => run(protocol, setup),
             RunMode::Until(until) => run_until(protocol, setup, until),
             RunMode::PausedAt(at) => {
-                let mut world = World::new(protocol, setup);
-                world.advance(at);
-                world.advance(TIME_MAX);
-                world.finish()
+                let mut simulator = Simulator::new(protocol, setup);
+                simulator.advance(at);
+                simulator.advance(TIME_MAX);
+                simulator.finish()
             }
         };
         let replicas = run.replicas.iter().map(|replica| format!("{replica:?}")).collect();

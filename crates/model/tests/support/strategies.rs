@@ -101,7 +101,8 @@ pub fn raft() -> BoxedStrategy<String> {
 }
 
 fn raft_without_a_rule() -> BoxedStrategy<String> {
-    let rules = ["newest-log", "commit-first", "keep-log", "keep-vote", "matching", "majority", "own-term"];
+    let rules =
+        ["election-restriction", "commit-first", "persist-log", "persist-vote", "log-matching", "majority", "own-term"];
     (raft(), select(rules.to_vec())).prop_map(|(raft, rule)| format!("{raft} without={rule}")).boxed()
 }
 

@@ -38,10 +38,10 @@ impl FinalPhase {
         let mut keys = Vec::new();
         let mut repairs = Vec::new();
         for step in &in_order {
-            match &step.deed {
+            match &step.action {
                 Action::Crash(server) => insert(&mut crashed, *server),
                 Action::Restart(server) => crashed.retain(|down| down != server),
-                Action::Ask(request) => insert(&mut keys, request.key),
+                Action::Request(request) => insert(&mut keys, request.key),
                 Action::Partition(_) => insert(&mut repairs, Action::Heal(None)),
                 Action::Hold(_) => insert(&mut repairs, Action::Release(None)),
                 Action::Slow(server, by) if *by > Tick::ZERO => insert(&mut repairs, Action::Slow(*server, Tick::ZERO)),
@@ -82,7 +82,7 @@ impl FinalPhase {
             at = after(at, *pause);
             for server in &self.servers {
                 if self.needs_election {
-                    steps.push(Step::once(at, Action::Stand(*server)));
+                    steps.push(Step::once(at, Action::ElectionTimeout(*server)));
                     at = after(at, ELECTION_MS);
                 }
                 steps.extend(self.keys.iter().map(|key| Step::once(at, read(*server, *key))));
@@ -98,7 +98,7 @@ impl FinalPhase {
     pub fn reads<'a>(&self, operations: &'a [Operation], key: ShortStr) -> Vec<&'a Operation> {
         let last_at = |server: &u8| {
             let wanted = (*server, server % N_CLIENTS, key, &Command::Read);
-            operations.iter().rfind(|read| (read.replica, read.client, read.key, &read.action) == wanted)
+            operations.iter().rfind(|read| (read.replica, read.client, read.key, &read.command) == wanted)
         };
         self.servers.iter().filter_map(last_at).collect()
     }
@@ -110,7 +110,12 @@ pub fn last_time(step: &Step) -> Tick {
 }
 
 fn read(server: u8, key: ShortStr) -> Action {
-    Action::Ask(ClientRequest { client: server % N_CLIENTS, replica: Some(server), key, action: Some(Command::Read) })
+    Action::Request(ClientRequest {
+        client: server % N_CLIENTS,
+        replica: Some(server),
+        key,
+        action: Some(Command::Read),
+    })
 }
 
 fn insert<T: PartialEq>(set: &mut Vec<T>, item: T) {

@@ -12,14 +12,14 @@ pub fn write_without_leader(run: &dyn Recording) -> Option<Violation> {
     let intervals = leadership_intervals(run);
     // The delivery that completes an operation immediately precedes its `Returned` event.
     run.events().windows(2).find_map(|pair| {
-        let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].what, pair[1].what) else {
+        let (EventKind::Delivered(message), EventKind::Returned(op)) = (pair[0].kind, pair[1].kind) else {
             return None;
         };
-        let response = run.journey(message);
+        let response = run.message_record(message);
         let write = &run.operations()[op.0 as usize];
         let (Endpoint::Replica(server), Endpoint::Client(_)) = (response.from, response.to) else { return None };
         let is_leader = intervals.iter().any(|interval| interval.replica == server && interval.is_at(response.sent));
-        (write.action.is_write() && write.outcome.is_done() && !is_leader).then(|| {
+        (write.command.is_write() && write.outcome.is_done() && !is_leader).then(|| {
             let sentence = format!("r{server} acknowledged {} without being the leader", describe(write));
             Violation::of(write, sentence + ". A leader must call lead(term) first")
         })

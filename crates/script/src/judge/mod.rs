@@ -59,7 +59,7 @@ impl Challenge {
             seed: scenario.seed,
             n_replicas: self.n_servers,
             n_clients: N_CLIENTS,
-            patience: CLIENT_TIMEOUT,
+            client_timeout: CLIENT_TIMEOUT,
             settle: SETTLE,
             n_events_max: (EVENTS_BASE + EVENTS_PER_MS * duration_ms as usize).min(EVENTS_MAX),
             steps: scenario.steps.clone(),
@@ -106,7 +106,7 @@ impl Challenge {
         let steps = [scenario.steps.clone(), phase.steps(n_rounds)].concat();
         let mut run = run(servers, &self.setup(&Scenario { steps, seed: scenario.seed }));
         let error = run.replicas.iter().find_map(|(server, _)| P::fault(server)).cloned().map(Failure::Program);
-        if let Some(failure) = error.or(run.trace.is_cut_short.then_some(Failure::Storm)) {
+        if let Some(failure) = error.or(run.trace.is_truncated.then_some(Failure::Storm)) {
             return (CheckedRun { run, trouble: Some(failure), wrong: Vec::new() }, false);
         }
         reads::attribute_reads(&mut run.trace.operations);
@@ -173,7 +173,7 @@ impl Challenge {
         scenario: &Scenario,
         phase: &FinalPhase,
     ) -> Option<Violation> {
-        let requests = scenario.steps.iter().filter(|step| matches!(step.deed, Action::Ask(_)));
+        let requests = scenario.steps.iter().filter(|step| matches!(step.action, Action::Request(_)));
         let unanswered = requests.map(|step| step.at).find_map(|at| unanswered_at(operations, at))?;
 
         let mut required = self.must_answer.iter().chain([&self.happy_path]);
@@ -192,7 +192,7 @@ fn timeout(request: &Operation, phase: &FinalPhase) -> Violation {
 /// Names a request, such as `c0’s write of 7`.
 fn describe(request: &Operation) -> String {
     let client = request.client;
-    match &request.action {
+    match &request.command {
         Command::Read => format!("c{client}’s read"),
         Command::Write(value) => format!("c{client}’s write of {value}"),
         Command::Increment(by) => format!("c{client}’s increment by {by}"),

@@ -28,12 +28,12 @@ impl<'a> KeyHistory<'a> {
     /// Collects a key's operations. `is_counter` decides the type of a key that is only read.
     pub fn new(operations: &'a [Operation], key: ShortStr, is_counter: bool) -> KeyHistory<'a> {
         let of_key = operations.iter().filter(|operation| operation.key == key);
-        let (writes, mut reads): (Vec<&Operation>, Vec<_>) = of_key.partition(|operation| operation.action.is_write());
+        let (writes, mut reads): (Vec<&Operation>, Vec<_>) = of_key.partition(|operation| operation.command.is_write());
         reads.retain(|read| read.outcome.is_done());
-        let only_increments = writes.iter().all(|write| matches!(write.action, Command::Increment(_)));
+        let only_increments = writes.iter().all(|write| matches!(write.command, Command::Increment(_)));
         let data_type = if only_increments && (is_counter || !writes.is_empty()) {
             DataType::Counter
-        } else if writes.iter().all(|write| matches!(write.action, Command::Write(_))) {
+        } else if writes.iter().all(|write| matches!(write.command, Command::Write(_))) {
             DataType::Register
         } else {
             DataType::Other
@@ -178,7 +178,7 @@ impl<'a> KeyHistory<'a> {
 
 /// Records which write each read returned, where the protocol has not. The model's checks need that.
 pub fn attribute_reads(operations: &mut [Operation]) {
-    let writes: Vec<Operation> = operations.iter().filter(|operation| operation.action.is_write()).cloned().collect();
+    let writes: Vec<Operation> = operations.iter().filter(|operation| operation.command.is_write()).cloned().collect();
     for operation in operations {
         operation.after.retain(|id| writes.iter().any(|write| write.id == *id));
         let read = operation.clone();
@@ -191,7 +191,7 @@ pub fn attribute_reads(operations: &mut [Operation]) {
 }
 
 fn is_source(write: &Operation, read: &Operation, value: Option<&Value>) -> bool {
-    let has_value = matches!(&write.action, Command::Write(written) if Some(written) == value);
+    let has_value = matches!(&write.command, Command::Write(written) if Some(written) == value);
     has_value && write.key == read.key && Some(write.invoked) <= read.returned
 }
 
@@ -210,7 +210,7 @@ fn count(read: &Operation) -> i64 {
 }
 
 fn sum<'a>(increments: impl Iterator<Item = &'a Operation>) -> i64 {
-    increments.map(|write| if let Command::Increment(by) = write.action { i64::from(by) } else { 0 }).sum()
+    increments.map(|write| if let Command::Increment(by) = write.command { i64::from(by) } else { 0 }).sum()
 }
 
 fn read_sentence(read: &Operation) -> String {

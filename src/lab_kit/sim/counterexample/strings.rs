@@ -131,14 +131,14 @@ pub fn describe(found: &Counterexample, names: Names) -> Vec<String> {
 fn run_sentences(steps: &[Step], operations: &[Operation], late: &[(Endpoint, Endpoint)], names: Names) -> Vec<String> {
     let mut operations = operations.iter();
     let mut late = late.iter();
-    let sentence = |step: &Step| match &step.deed {
-        Action::Ask(_) => operations.next().map(|operation| describe_operation(operation, names)),
+    let sentence = |step: &Step| match &step.action {
+        Action::Request(_) => operations.next().map(|operation| describe_operation(operation, names)),
         Action::Hold(HoldTarget::Message(_)) => late
             .next()
             .map(|(from, to)| format!("The message from {} to {} is late.", names.name(*from), names.name(*to))),
         Action::Crash(replica) => Some(format!("Server {} crashes.", names.server(*replica))),
         Action::Restart(replica) => Some(format!("Server {} restarts.", names.server(*replica))),
-        Action::Stand(replica) => Some(format!("Server {} starts an election.", names.server(*replica))),
+        Action::ElectionTimeout(replica) => Some(format!("Server {} starts an election.", names.server(*replica))),
         Action::Partition(Links::Between(groups)) => {
             let listed =
                 |group: &Vec<Endpoint>| group.iter().map(|end| names.name(*end)).collect::<Vec<_>>().join(", ");
@@ -158,7 +158,7 @@ fn describe_operation(operation: &Operation, names: Names) -> String {
     let client = names.name(Endpoint::Client(operation.client));
     let key = operation.key;
     let coordinator = names.server(operation.replica);
-    match (&operation.action, &operation.outcome) {
+    match (&operation.command, &operation.outcome) {
         (Command::Read, Outcome::Done(seen)) => {
             let values: Vec<String> = seen.iter().map(|seen| seen.value.to_string()).collect();
             let values = if values.is_empty() { "nothing".to_owned() } else { values.join(" and ") };

@@ -12,7 +12,7 @@ impl NarratedMessage for Message {
         match self {
             Message::Store { key, versions, .. }
             | Message::Repair { key, versions }
-            | Message::Keep { key, versions, .. }
+            | Message::StoreHint { key, versions, .. }
             | Message::HandOff { key, versions, .. }
             | Message::Sync { key, versions } => Symbol::Value(format!("{key}={}", Values(versions))),
             Message::Stored { .. } | Message::Kept { .. } | Message::HandedOff { .. } => ACK,
@@ -29,7 +29,7 @@ impl NarratedMessage for Message {
             Message::Fetch { key, .. } => format!("{from} asks {to} for its value of {key}"),
             Message::Fetched { key, versions, .. } => format!("{from} replies to {to} with {key}={}", Values(versions)),
             Message::Repair { key, versions } => format!("{from} sends {to} a repair: {key}={}", Values(versions)),
-            Message::Keep { owner, key, versions, .. } => {
+            Message::StoreHint { owner, key, versions, .. } => {
                 format!("{from} asks {to} to hold a hint: {key}={} for {}", Values(versions), names.server(*owner))
             }
             Message::Kept { .. } => format!("{from} acknowledges the hint to {to}"),
@@ -60,7 +60,9 @@ impl NarratedNote for Note {
             Note::Drops { key, kept, dropped } => {
                 format!("{server} drops {key}={dropped}: last write wins keeps {key}={kept}")
             }
-            Note::StandsIn { key, .. } => format!("{server} holds a hint of {key} for a replica that it cannot reach"),
+            Note::StoresHint { key, .. } => {
+                format!("{server} holds a hint of {key} for a replica that it cannot reach")
+            }
             _ => return None,
         })
     }

@@ -11,9 +11,9 @@ impl NarratedMessage for Message {
         match self {
             Message::Ping { .. } => named("Ping"),
             Message::Ack { .. } => ACK,
-            Message::Try { .. } => named("Try"),
+            Message::PingReq { .. } => named("Try"),
             Message::Gossip(_) => named("News"),
-            Message::Beat => HEARTBEAT,
+            Message::Heartbeat => HEARTBEAT,
         }
     }
 
@@ -21,7 +21,7 @@ impl NarratedMessage for Message {
         match self {
             Message::Ping { .. } => format!("{from} pings {to}"),
             Message::Ack { .. } => format!("{from} acknowledges the ping from {to}"),
-            Message::Try { about, .. } => {
+            Message::PingReq { about, .. } => {
                 format!("{from} asks {to} to ping {} (an indirect probe)", names.server(*about))
             }
             Message::Gossip(news) => {
@@ -30,7 +30,7 @@ impl NarratedMessage for Message {
                 };
                 format!("{from} gossips to {to}: {}", news.iter().map(update).collect::<Vec<_>>().join(", "))
             }
-            Message::Beat => format!("{from} sends {to} a heartbeat"),
+            Message::Heartbeat => format!("{from} sends {to} a heartbeat"),
         }
     }
 }

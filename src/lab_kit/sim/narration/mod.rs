@@ -47,9 +47,9 @@ impl<P: Protocol<Message: NarratedMessage, Note: NarratedNote> + 'static> Narrat
 
 impl<P: NarratedProtocol> Narrator for Trace<P> {
     fn symbol(&self, message: MessageId) -> Symbol {
-        match &self.parcels[message.0 as usize] {
+        match &self.payloads[message.0 as usize] {
             Payload::Request(request) => request_symbol(request),
-            Payload::Answer(answer) => match (&self.operations[answer.op.0 as usize].action, &answer.outcome) {
+            Payload::Answer(answer) => match (&self.operations[answer.op.0 as usize].command, &answer.outcome) {
                 (Command::Read, Outcome::Done(_)) => Symbol::Reply(answer.outcome.to_string()),
                 (_, Outcome::Done(_)) => ACK,
                 _ => NACK,
@@ -60,12 +60,12 @@ impl<P: NarratedProtocol> Narrator for Trace<P> {
     }
 
     fn is_duplicate(&self, message: MessageId) -> bool {
-        matches!(self.parcels[message.0 as usize], Payload::Copy(_))
+        matches!(self.payloads[message.0 as usize], Payload::Copy(_))
     }
 
     fn message_sentence(&self, message: MessageId, names: Names) -> Option<String> {
-        let record = self.journey(message);
-        match &self.parcels[message.0 as usize] {
+        let record = self.message_record(message);
+        match &self.payloads[message.0 as usize] {
             Payload::Peer(message) => Some(message.sentence(&names.name(record.from), &names.name(record.to), names)),
             Payload::Copy(original) => Some(self.message_sentence(*original, names)? + " (a duplicate)"),
             Payload::Request(_) | Payload::Answer(_) => None,

@@ -18,7 +18,7 @@ impl NarratedMessage for Message {
     fn sentence(&self, from: &str, to: &str, names: Names) -> String {
         match self {
             Message::Forward(request) => forward_sentence(request, from, to),
-            Message::Update { way: HopKind::Onwards, entry, .. } => {
+            Message::Update { way: HopKind::Forwarded, entry, .. } => {
                 let origin = names.server(entry.version.dot.replica);
                 format!("{from} passes {}={} from {origin} on to {to}", entry.key, entry.version.value)
             }

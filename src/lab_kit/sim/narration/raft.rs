@@ -10,13 +10,13 @@ impl NarratedMessage for Message {
     fn symbol(&self) -> Symbol {
         match self {
             Message::Forward(request) => request_symbol(request),
-            Message::Would { .. } => named("PreVote"),
-            Message::Ask { .. } => named("RequestVote"),
-            Message::Sure { is_yes: false, .. }
-            | Message::Vote { is_yes: false, .. }
-            | Message::Appended { reply: AppendResult::Refused, .. } => NACK,
-            Message::Sure { .. } | Message::Vote { .. } | Message::Appended { .. } => ACK,
-            Message::Append { entries, .. } => match entries.first() {
+            Message::PreVote { .. } => named("PreVote"),
+            Message::RequestVote { .. } => named("RequestVote"),
+            Message::PreVoteReply { is_yes: false, .. }
+            | Message::RequestVoteReply { is_yes: false, .. }
+            | Message::AppendEntriesReply { reply: AppendResult::Refused, .. } => NACK,
+            Message::PreVoteReply { .. } | Message::RequestVoteReply { .. } | Message::AppendEntriesReply { .. } => ACK,
+            Message::AppendEntries { entries, .. } => match entries.first() {
                 None => HEARTBEAT,
                 Some(Entry { key, value: Some(value), .. }) => Symbol::Value(format!("{key}={value}")),
                 Some(_) => named("AppendEntries"),
@@ -27,22 +27,22 @@ impl NarratedMessage for Message {
     fn sentence(&self, from: &str, to: &str, _: Names) -> String {
         match self {
             Message::Forward(request) => forward_sentence(request, from, to),
-            Message::Would { .. } => format!("{from} asks {to} for a pre-vote"),
-            Message::Sure { is_yes: true, .. } => format!("{from} grants {to} its pre-vote"),
-            Message::Sure { is_yes: false, .. } => format!("{from} refuses {to} its pre-vote"),
-            Message::Ask { .. } => format!("{from} asks {to} for its vote"),
-            Message::Vote { is_yes: true, .. } => format!("{from} grants {to} its vote"),
-            Message::Vote { is_yes: false, .. } => format!("{from} refuses {to} its vote"),
-            Message::Append { entries, .. } => match &**entries {
+            Message::PreVote { .. } => format!("{from} asks {to} for a pre-vote"),
+            Message::PreVoteReply { is_yes: true, .. } => format!("{from} grants {to} its pre-vote"),
+            Message::PreVoteReply { is_yes: false, .. } => format!("{from} refuses {to} its pre-vote"),
+            Message::RequestVote { .. } => format!("{from} asks {to} for its vote"),
+            Message::RequestVoteReply { is_yes: true, .. } => format!("{from} grants {to} its vote"),
+            Message::RequestVoteReply { is_yes: false, .. } => format!("{from} refuses {to} its vote"),
+            Message::AppendEntries { entries, .. } => match &**entries {
                 [] => format!("{from} sends {to} a heartbeat"),
                 [entry] => format!("{from} sends {to} a log entry: {}", entry.text()),
                 [entry, more @ ..] => {
                     format!("{from} sends {to} log entries: {} and {} more", entry.text(), more.len())
                 }
             },
-            Message::Appended { reply, .. } => match reply {
+            Message::AppendEntriesReply { reply, .. } => match reply {
                 AppendResult::Stored => format!("{from} acknowledges the log entries to {to}"),
-                AppendResult::Heard => format!("{from} acknowledges the heartbeat from {to}"),
+                AppendResult::Heartbeat => format!("{from} acknowledges the heartbeat from {to}"),
                 AppendResult::Refused => format!("{from} rejects the log entries from {to}"),
             },
         }

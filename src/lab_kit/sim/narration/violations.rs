@@ -53,7 +53,7 @@ pub fn violation_sentence(violation: &Violation, recording: &dyn Recording, name
                 Reason::OldAfterNew => {
                     format!("{first} saw {value}, though {second} saw {} before, which is newer", value_seen(1))
                 }
-                Reason::SameBefore => format!("{first} saw {value}, which {second} saw too, and both changed it"),
+                Reason::LostUpdate => format!("{first} saw {value}, which {second} saw too, and both changed it"),
                 Reason::NoPlace => {
                     let possible: Vec<String> = explanation.could_hold.iter().map(all_of).collect();
                     format!("{first} saw {value}, where one copy would hold {}", possible.join(" or "))

@@ -77,7 +77,7 @@ impl YearPlayback {
     /// Creates a playback that pauses at up to `n_pauses` failures. It skips the others, so that they do not flicker.
     fn new(year: &Simulation, n_pauses: usize) -> YearPlayback {
         // The model stores only the first outages, so the rest of the year would seem to have none.
-        if year.instances.iter().chain([&year.system]).any(|timeline| timeline.n_not_kept() > 0) {
+        if year.instances.iter().chain([&year.system]).any(|timeline| timeline.n_omitted() > 0) {
             return YearPlayback::default();
         }
 

@@ -180,7 +180,7 @@ impl YearChart {
 
         if let [only] = row.lanes[..]
             && self.until == Tick::YEAR
-            && only.n_not_kept() > 0
+            && only.n_omitted() > 0
         {
             let count = strings::too_many_to_draw(only);
             self.labels.push(spaced_text("count", (self.names_width + 12, baseline), size, count));
@@ -195,7 +195,7 @@ impl YearChart {
         for (lane, timeline) in (0..).zip(&row.lanes) {
             let y = top + 2 + inner_height * lane / n_lanes;
             let height = (inner_height / n_lanes).max(1);
-            if timeline.n_not_kept() == 0 {
+            if timeline.n_omitted() == 0 {
                 for (from, to) in timeline.down.iter().filter(|(from, _)| *from < until) {
                     let bar = self.bar(*from, *to, y, height);
                     let layer = if is_system { &mut self.system_outages } else { &mut self.component_outages };

@@ -59,9 +59,9 @@ fn parse_notation(text: &str) -> Result<Diagram, Refusal> {
 }
 
 fn is_past_limit(error: &NotationError) -> bool {
-    use DiagramError::{TooDeep, TooLong, TooManyComponents, TooManyMentions, TooManyReplicas};
+    use DiagramError::{TooDeep, TooLong, TooManyComponents, TooManyOccurrences, TooManyReplicas};
     let NotationErrorKind::Diagram(error) = &error.kind else { return false };
-    matches!(error, TooManyComponents(_) | TooManyMentions(_) | TooManyReplicas(_) | TooLong(_) | TooDeep)
+    matches!(error, TooManyComponents(_) | TooManyOccurrences(_) | TooManyReplicas(_) | TooLong(_) | TooDeep)
 }
 
 /// Parses a diagram in which one rating may be a question mark. Also returns the name of that component.

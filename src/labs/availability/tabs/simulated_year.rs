@@ -83,7 +83,7 @@ fn outage_row(timeline: &OutageTimeline, nth: usize, is_system: bool, width: f64
         <g key={nth} {class}>
             <text x="0" y={baseline.to_string()}>{ strings::bars_name(&timeline.id) }</text>
             <rect class="up" x={fixed(NAME_WIDTH, 0)} y={(y + 3).to_string()} width={fixed(width, 0)} height="12" />
-            if timeline.n_not_kept() == 0 {
+            if timeline.n_omitted() == 0 {
                 <path class="down" d={bars_path(&timeline.down, y, width)} />
             } else {
                 // Only the first outages are stored, and drawing those would suggest that the rest of the year had none.

@@ -1,13 +1,13 @@
 //! The captions of the caching lab's charts: what the current settings lead to, and why.
 
 use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, Mitigations};
+use faultline_model::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, Mitigations};
 use faultline_model::caching::hits::HitCounts;
 
 use crate::labs::cache::run::{is_healthy, outage, warm_misses};
 use crate::labs::cache::settings::CacheConfig;
 use crate::labs::cache::strings;
-use crate::labs::cache::strings::{misses_per_thousand, policy_name, since_emptied};
+use crate::labs::cache::strings::{misses_per_thousand, policy_name, since_flush};
 use crate::ui::format;
 
 /// Seconds after the restart from which an outage is described as lasting.
@@ -21,7 +21,7 @@ pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> 
             strings::warm_load(config, run)
         );
     }
-    if second < EMPTIED_S {
+    if second < FLUSH_TIME_S {
         let ratio = format::percent_from_ppm(run.warm_ppm, 1);
         return format!("The [hit ratio](term:hit-ratio) is {ratio}. {}", strings::warm_load(config, run));
     }
@@ -32,7 +32,7 @@ pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> 
     };
     if let Some(end) = end.filter(|end| *end <= second) {
         let reason = recovery_reason(config.mitigations);
-        return format!("The site recovered {}\u{a0}s after the restart, because {reason}.", since_emptied(end));
+        return format!("The site recovered {}\u{a0}s after the restart, because {reason}.", since_flush(end));
     }
 
     // An outage may start late, or come and go with the scans.
@@ -43,11 +43,11 @@ pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> 
 }
 
 fn recovery_reason(remedies: Mitigations) -> &'static str {
-    if remedies.has_short_queue {
+    if remedies.has_load_shedding {
         return "[load shedding](term:load-shedding) let replies arrive in time to refill the cache";
     }
 
-    match (remedies.keeps_late, remedies.asks_once) {
+    match (remedies.keeps_late, remedies.has_request_coalescing) {
         (true, true) => "late replies refilled the cache, and coalescing removed duplicate queries",
         (true, false) => "even the late replies refilled the cache",
         (false, true) => "request coalescing removed the duplicate queries",
@@ -56,13 +56,13 @@ fn recovery_reason(remedies: Mitigations) -> &'static str {
 }
 
 fn outage_reason(remedies: Mitigations, second: u32) -> &'static str {
-    if remedies.has_short_queue {
+    if remedies.has_load_shedding {
         "There are more misses than the database can handle, so it rejects the excess at once."
     } else if remedies.keeps_late {
         "The database is overloaded and replies too late, but its replies still refill the cache."
-    } else if since_emptied(second) < LASTING_S {
+    } else if since_flush(second) < LASTING_S {
         "The cold cache sends more misses than the database can handle, so the queue grows and requests time out."
-    } else if remedies.asks_once {
+    } else if remedies.has_request_coalescing {
         "Request coalescing merges only queries for the same photo. Too many others remain, so replies come too late to be cached."
     } else {
         "The replies come too late to be cached. So the cache stays cold, and the database stays overloaded."
@@ -71,7 +71,8 @@ fn outage_reason(remedies: Mitigations, second: u32) -> &'static str {
 
 /// Compares the selected policy with LRU, or with the optimum if LRU is selected.
 pub fn policies(counts: &[HitCounts], selected: EvictionPolicy) -> String {
-    let misses = |rule| counts.iter().find(|counts| counts.rule == rule).map(misses_per_thousand).unwrap_or_default();
+    let misses =
+        |policy| counts.iter().find(|counts| counts.policy == policy).map(misses_per_thousand).unwrap_or_default();
     let (other, name) = match selected {
         EvictionPolicy::Lru => (EvictionPolicy::Belady, "the optimal policy"),
         _ => (EvictionPolicy::Lru, "LRU"),

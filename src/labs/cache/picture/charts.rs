@@ -34,11 +34,11 @@ pub fn chart(props: &ChartProps) -> Option<(Html, String)> {
             let caption = if is_asking {
                 strings::ASKING.to_owned()
             } else if props.is_settled {
-                caption::policies(counts, config.rule)
+                caption::policies(counts, config.policy)
             } else {
                 strings::PRELIMINARY.to_owned()
             };
-            Some((policies::render(counts, config.rule, is_narrow, is_asking), caption))
+            Some((policies::render(counts, config.policy, is_narrow, is_asking), caption))
         }
         CacheRun::Slots(_) => None,
     }

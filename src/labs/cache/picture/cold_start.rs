@@ -4,7 +4,7 @@
 //! A square represents a number of requests. It is solid while the clients are waiting and crossed out once they have
 //! timed out.
 
-use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S, END_S, SecondStats};
+use faultline_model::caching::cold_start::{ColdStartOutcome, END_S, FLUSH_TIME_S, SecondStats};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -117,8 +117,8 @@ impl Snapshot<'_> {
         // In the narrow layout, the queue is below the lane.
         let ends_at_queue = queue_width > 0 && size[0] > 500;
         let end = if ends_at_queue { queue[0] - queue_width - 6 } else { database[0] };
-        let n_missed = self.second.asked - self.second.hits;
-        let miss_spacing = spacing * self.second.asked / n_missed.max(1);
+        let n_missed = self.second.requests - self.second.hits;
+        let miss_spacing = spacing * self.second.requests / n_missed.max(1);
         let miss_width = if n_missed == 0 { 0 } else { request_width };
         let to_database = self.lane(1, [cache[0] + cache[2], end], miss_spacing, miss_width);
 
@@ -250,7 +250,7 @@ impl Snapshot<'_> {
         let mut line = String::new();
         for (at, seconds) in (0..).zip(passed.chunks(self.layout.step as usize)) {
             let [some, all] =
-                [field, |second: &SecondStats| second.asked].map(|field| seconds.iter().map(field).sum::<u32>());
+                [field, |second: &SecondStats| second.requests].map(|field| seconds.iter().map(field).sum::<u32>());
             let y = self.y((u64::from(some) * 1_000 / u64::from(all.max(1))) as u32);
             if at == 0 {
                 line = format!("M{} {y}", self.x(0));
@@ -266,7 +266,7 @@ impl Snapshot<'_> {
         let left = self.x(0);
         let right = self.x(END_S);
         let now_x = self.x(now_s);
-        let emptied_x = self.x(EMPTIED_S);
+        let emptied_x = self.x(FLUSH_TIME_S);
         let top = self.y(1_000);
         let bottom = self.y(0);
 
@@ -289,14 +289,14 @@ impl Snapshot<'_> {
                 { label("end", [left - 6, self.y(500) + 5], "50 %") }
                 { label("end", [left - 6, bottom + 5], "0") }
                 { self.legend() }
-                if now_s >= EMPTIED_S {
+                if now_s >= FLUSH_TIME_S {
                     <path class="emptied" d={format!("M{emptied_x} {top}V{}", bottom + 6)} />
-                    { label("", [emptied_x, bottom + 20], format!("{EMPTIED_S} s: {}", strings::EMPTIED)) }
+                    { label("", [emptied_x, bottom + 20], format!("{FLUSH_TIME_S} s: {}", strings::EMPTIED)) }
                 }
                 if is_lasting_outage {
                     { label("bad", [(emptied_x + now_x) / 2, top + 24], strings::NO_ANSWER) }
                 }
-                { for [1, 2, 3].map(|minutes| tick(EMPTIED_S + 60 * minutes)) }
+                { for [1, 2, 3].map(|minutes| tick(FLUSH_TIME_S + 60 * minutes)) }
                 { label("end", [right, bottom + 20], format!("{END_S} s")) }
             </g>
         }

@@ -59,8 +59,8 @@ impl Geometry {
         let name_x = (self.left - 10).to_string();
         let ratio_x = (self.left + n_squares * self.pitch + 8).to_string();
         html! {
-            <g key={at} class={classes!("rule", (counts.rule == selected).then_some("chosen"))}>
-                <text class="name" x={name_x} y={baseline.clone()}>{ strings::policy_name(counts.rule) }</text>
+            <g key={at} class={classes!("rule", (counts.policy == selected).then_some("chosen"))}>
+                <text class="name" x={name_x} y={baseline.clone()}>{ strings::policy_name(counts.policy) }</text>
                 <path class="full" d={self.squares(0..n_hits, y)} />
                 <path class="free" d={self.squares(n_hits..n_squares, y)} />
                 <text class="share" x={ratio_x} y={baseline}>{ ratio }</text>

@@ -2,7 +2,7 @@
 //! sequence on which another policy beats LRU.
 
 use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartOutcome, EMPTIED_S};
+use faultline_model::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S};
 
 use super::slots::Score;
 use super::{CacheRun, outage};
@@ -24,17 +24,17 @@ pub fn measures() -> Table<CacheConfig, CacheRun> {
         Condition::new(strings::goal_traffic(min.value, rate), min.admits(rate))
     });
     table.bound("recovers_max", "30", whole, |_, run, max| {
-        let latest = EMPTIED_S.saturating_add(max.value);
+        let latest = FLUSH_TIME_S.saturating_add(max.value);
         let is_met = cold_start(run).is_some_and(|run| has_recovered(run, latest));
         Condition::new(strings::goal_recovers(&max.text, cold_start(run)), is_met)
     });
     table.flag("refuses", "nobody", |config, _| {
-        Condition::new(strings::GOAL_NO_REFUSAL, !config.mitigations.has_short_queue)
+        Condition::new(strings::GOAL_NO_REFUSAL, !config.mitigations.has_load_shedding)
     });
-    table.choice("beats_lru", "fifo", RULES, |_, run, rule| {
-        let hits = n_hits(run, rule);
+    table.choice("beats_lru", "fifo", RULES, |_, run, policy| {
+        let hits = n_hits(run, policy);
         let lru_hits = n_hits(run, EvictionPolicy::Lru);
-        Condition::new(strings::goal_beats(rule, hits, lru_hits), hits > lru_hits)
+        Condition::new(strings::goal_beats(policy, hits, lru_hits), hits > lru_hits)
     });
     table
 }
@@ -47,6 +47,6 @@ fn has_recovered(run: &ColdStartOutcome, latest_s: u32) -> bool {
     outage(run).is_none_or(|(_, end)| end.is_some_and(|end| end <= latest_s))
 }
 
-fn n_hits(run: &CacheRun, rule: EvictionPolicy) -> u32 {
-    if let CacheRun::Slots(run) = run { Score::new(run.steps(rule)).n_hits } else { 0 }
+fn n_hits(run: &CacheRun, policy: EvictionPolicy) -> u32 {
+    if let CacheRun::Slots(run) = run { Score::new(run.steps(policy)).n_hits } else { 0 }
 }

@@ -81,7 +81,7 @@ pub fn run_job(config: &CacheConfig, n_requests: u32) -> CacheJob {
     let job = match config.view {
         CacheView::ColdStart => JobKind::ColdStart(Box::new(cold_start::run_at(config.site(), config.rate()))),
         CacheView::Policies => {
-            let caches = EvictionPolicy::ALL.map(|rule| (rule, config.cache_size)).to_vec();
+            let caches = EvictionPolicy::ALL.map(|policy| (policy, config.cache_size)).to_vec();
             JobKind::Policies(Box::new(count(config.workload(), n_requests, caches)))
         }
         CacheView::Photos | CacheView::Typed => JobKind::Slots,
@@ -92,7 +92,8 @@ pub fn run_job(config: &CacheConfig, n_requests: u32) -> CacheJob {
 /// Creates the job for the chart of hit ratio by size: four policies, each at all of [`SIZES_PERCENT`].
 pub fn size_sweep_job(config: &CacheConfig) -> CacheJob {
     let sizes = SIZES_PERCENT.map(|percent| (config.n_keys * percent / 100).max(1));
-    let caches = charted_policies(config.rule).into_iter().flat_map(|rule| sizes.map(|size| (rule, size))).collect();
+    let caches =
+        charted_policies(config.policy).into_iter().flat_map(|policy| sizes.map(|size| (policy, size))).collect();
     let job = JobKind::Policies(Box::new(count(config.workload(), N_REQUESTS, caches)));
     CacheJob { config: config.clone(), job }
 }
@@ -146,7 +147,7 @@ pub fn second_at(run: &ColdStartOutcome, at: Tick) -> &SecondStats {
 
 /// Returns whether nearly all requests in a second were answered in time.
 pub fn is_healthy(second: &SecondStats) -> bool {
-    second.in_time * 100 >= second.asked * HEALTHY_PERCENT
+    second.in_time * 100 >= second.requests * HEALTHY_PERCENT
 }
 
 /// Returns the first unhealthy second and the second of lasting recovery, if the site recovers. Returns `None` if there

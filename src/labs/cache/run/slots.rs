@@ -36,7 +36,7 @@ impl SlotsRun {
         let run = |policy| {
             let mut model = CacheAsideConfig::new(policy, n_slots.into());
             model.invalidates = config.invalidates;
-            model.coalesces = config.mitigations.asks_once;
+            model.coalesces = config.mitigations.has_request_coalescing;
             (policy, cache_aside::run(model, names.len() as u32, &operations))
         };
         // Bélády's policy is not optimal once there are edits, or users who ask together.

@@ -75,7 +75,7 @@ pub enum CacheView {
 pub struct CacheConfig {
     pub view: CacheView,
     /// The eviction policy. Never Bélády's, which needs to know future requests.
-    pub rule: EvictionPolicy,
+    pub policy: EvictionPolicy,
     pub n_keys: u32,
     /// Zipf exponent in hundredths, up to [`ZIPF_MAX`].
     pub zipf: u16,
@@ -117,7 +117,7 @@ impl Default for CacheConfig {
     fn default() -> Self {
         CacheConfig {
             view: CacheView::ColdStart,
-            rule: EvictionPolicy::Lru,
+            policy: EvictionPolicy::Lru,
             n_keys: 10_000,
             zipf: 100,
             access_pattern: AccessPattern::Stay,
@@ -145,7 +145,7 @@ impl Default for CacheConfig {
 impl CacheConfig {
     /// Returns the request workload.
     pub fn workload(&self) -> Workload {
-        Workload { n_keys: self.n_keys, zipf: self.zipf, habit: self.access_pattern, seed: self.seed }
+        Workload { n_keys: self.n_keys, zipf: self.zipf, access_pattern: self.access_pattern, seed: self.seed }
     }
 
     /// Returns the arrival rate in requests per second, or `None` if it follows from `busy` and the hit ratio.
@@ -155,14 +155,14 @@ impl CacheConfig {
 
     /// Returns the model of the cache and its backing database.
     pub fn site(&self) -> ColdStartConfig {
-        let CacheConfig { rule, cache_size, capacity, busy: busy_percent, mitigations, .. } = *self;
+        let CacheConfig { policy, cache_size, capacity, busy: utilisation_percent, mitigations, .. } = *self;
         ColdStartConfig {
             workload: self.workload(),
-            rule,
-            room: cache_size,
+            policy,
+            cache_capacity: cache_size,
             capacity,
-            busy_percent,
-            cures: mitigations,
+            utilisation_percent,
+            mitigations,
         }
     }
 
@@ -228,7 +228,10 @@ impl CacheConfig {
             CacheView::Photos => CacheConfig {
                 presses: current.presses,
                 invalidates: current.invalidates,
-                mitigations: Mitigations { asks_once: current.mitigations.asks_once, ..default.mitigations },
+                mitigations: Mitigations {
+                    has_request_coalescing: current.mitigations.has_request_coalescing,
+                    ..default.mitigations
+                },
                 ..default
             },
             CacheView::Typed => CacheConfig { typed: current.typed, n_slots: current.n_slots, ..default },
@@ -316,7 +319,7 @@ impl Config for CacheConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row("show", strings::VIEW, &ChoiceSetting { lens: lens!(view), choices: VIEWS, name: strings::view }),
-        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(rule), choices: RULES, name: strings::policy })
+        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(policy), choices: RULES, name: strings::policy })
             .advanced_choices(&["clock", "sieve", "s3fifo"]),
         row("keys", strings::KEYS, &IntegerSetting { lens: KEYS_LENS, min: 100, max: N_KEYS_MAX, stops: KEYS }),
         row(
@@ -365,9 +368,13 @@ impl Config for CacheConfig {
         row(
             "queue",
             strings::SHORT_QUEUE,
-            &BoolSetting { lens: lens!(mitigations.has_short_queue), is_inverted: false },
+            &BoolSetting { lens: lens!(mitigations.has_load_shedding), is_inverted: false },
         ),
-        row("each", strings::COALESCE, &BoolSetting { lens: lens!(mitigations.asks_once), is_inverted: false }),
+        row(
+            "each",
+            strings::COALESCE,
+            &BoolSetting { lens: lens!(mitigations.has_request_coalescing), is_inverted: false },
+        ),
         row("late", strings::LATE, &BoolSetting { lens: lens!(mitigations.keeps_late), is_inverted: false }),
         row("invalidate", strings::INVALIDATE, &BoolSetting { lens: lens!(invalidates), is_inverted: false }),
         row("users", strings::USERS, &ChoiceSetting { lens: lens!(n_users), choices: USERS, name: strings::users }),

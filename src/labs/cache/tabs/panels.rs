@@ -35,13 +35,13 @@ pub fn by_size(props: &CacheTabProps) -> Html {
 }
 
 fn curves(config: &CacheConfig, counts: &[HitCounts], props: &CacheTabProps) -> Html {
-    let line = |(rule, counts): (EvictionPolicy, &[HitCounts])| {
+    let line = |(policy, counts): (EvictionPolicy, &[HitCounts])| {
         let shares = || counts.iter().map(measured_hit_ratio);
         Series {
-            name: strings::policy_name(rule).to_owned(),
-            points: counts.iter().zip(shares()).map(|(at, share)| (at.room.into(), share.value * 100.0)).collect(),
+            name: strings::policy_name(policy).to_owned(),
+            points: counts.iter().zip(shares()).map(|(at, share)| (at.capacity.into(), share.value * 100.0)).collect(),
             band: shares()
-                .map(|share| ((share.value - share.half) * 100.0, (share.value + share.half) * 100.0))
+                .map(|share| ((share.value - share.half_width) * 100.0, (share.value + share.half_width) * 100.0))
                 .collect(),
         }
     };
@@ -50,7 +50,7 @@ fn curves(config: &CacheConfig, counts: &[HitCounts], props: &CacheTabProps) -> 
         description: strings::SIZES_DESCRIPTION.to_owned(),
         x: Axis { label: strings::SIZES_X.to_owned(), from: (to / 100.0).max(1.0), to, is_log: true, decimals: 0 },
         y: Axis { label: strings::SIZES_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 1 },
-        series: charted_policies(config.rule).into_iter().zip(counts.chunks(SIZES_PERCENT.len())).map(line).collect(),
+        series: charted_policies(config.policy).into_iter().zip(counts.chunks(SIZES_PERCENT.len())).map(line).collect(),
         markers: Vec::new(),
         cursor: Some(props.session.config.cache_size.into()),
         is_narrow: props.layout.viewport.is_narrow,
@@ -99,16 +99,16 @@ pub fn metrics(props: &CacheTabProps) -> Html {
         }
         CacheRun::Policies(counts) => {
             let line = |counts: &HitCounts| Row {
-                class: if counts.rule == config.rule { "here" } else { "" },
-                ..row(strings::policy_name(counts.rule), strings::policy_cells(config, counts))
+                class: if counts.policy == config.policy { "here" } else { "" },
+                ..row(strings::policy_name(counts.policy), strings::policy_cells(config, counts))
             };
             let rows = counts.iter().map(line).collect();
             vec![table(strings::METRICS, &head(&strings::POLICIES_COLUMNS), rows), hint(strings::FORMULAS)]
         }
         CacheRun::Slots(run) => {
-            let line = |(rule, steps): &(EvictionPolicy, Vec<Step>)| {
+            let line = |(policy, steps): &(EvictionPolicy, Vec<Step>)| {
                 let Score { n_hits, n_requests } = Score::new(steps);
-                row(strings::policy_name(*rule), vec![n_hits.to_string(), (n_requests - n_hits).to_string()])
+                row(strings::policy_name(*policy), vec![n_hits.to_string(), (n_requests - n_hits).to_string()])
             };
             vec![table(strings::METRICS, &head(&strings::SLOTS_COLUMNS), run.policies.iter().map(line).collect())]
         }

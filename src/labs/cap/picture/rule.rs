@@ -54,7 +54,7 @@ fn rule(verdicts: &[CapVerdict]) -> (&'static str, &'static str) {
     if let Some(verdict) = inconsistent {
         return ("C lost", why_inconsistent(verdict.consistency, network));
     }
-    if network == Network::Healed && verdicts.iter().any(was_lucky) {
+    if network == Network::Healed && verdicts.iter().any(held_by_chance) {
         let reason =
             "AP kept C only in this run: a read during the partition could have been stale. CP refuses instead.";
         return ("C or A", reason);
@@ -70,7 +70,7 @@ fn keeps_both(verdict: &CapVerdict) -> bool {
 }
 
 /// Returns whether a system has never lost consistency, although its servers answer alone.
-fn was_lucky(verdict: &CapVerdict) -> bool {
+fn held_by_chance(verdict: &CapVerdict) -> bool {
     let [was_inconsistent, _] = verdict.was_lost;
     verdict.answers_alone && keeps_both(verdict) && !was_inconsistent
 }
@@ -153,9 +153,9 @@ mod tests {
         for verdicts in [vec![timed_out], vec![both], vec![timed_out, stale]] {
             assert!(!rule(&verdicts).1.contains("refused"), "{verdicts:?}");
         }
-        let lucky = CapVerdict { availability: Corner::Kept, answers_alone: true, ..timed_out };
-        let recovered = CapVerdict { was_lost: [true, false], ..lucky };
-        assert!(rule(&[timed_out, lucky]).1.starts_with("AP kept C"));
+        let by_chance = CapVerdict { availability: Corner::Kept, answers_alone: true, ..timed_out };
+        let recovered = CapVerdict { was_lost: [true, false], ..by_chance };
+        assert!(rule(&[timed_out, by_chance]).1.starts_with("AP kept C"));
         assert!(!rule(&[timed_out, recovered]).1.starts_with("AP kept C"));
     }
 }

@@ -66,19 +66,19 @@ fn corners(verdict: CapVerdict) -> [CornerText; 3] {
     let consistency = Guarantee {
         letter: 'C',
         name: "Consistency",
-        promise: ["no read returns", "an old value"],
+        definition: ["no read returns", "an old value"],
         corner: verdict.consistency,
         was_lost: was_inconsistent,
         // A system that answered alone during a partition guaranteed nothing about consistency.
-        was_lucky: verdict.answers_alone && verdict.network == Network::Healed,
+        held_by_chance: verdict.answers_alone && verdict.network == Network::Healed,
     };
     let availability = Guarantee {
         letter: 'A',
         name: "Availability",
-        promise: ["every running", "server answers"],
+        definition: ["every running", "server answers"],
         corner: verdict.availability,
         was_lost: was_unavailable,
-        was_lucky: false,
+        held_by_chance: false,
     };
     [partition_corner(verdict.network), consistency.text(verdict), availability.text(verdict)]
 }
@@ -102,23 +102,23 @@ struct Guarantee {
     letter: char,
     name: &'static str,
     /// What it means, in two lines.
-    promise: [&'static str; 2],
+    definition: [&'static str; 2],
     corner: Corner,
     /// Whether it was lost at any time so far.
     was_lost: bool,
     /// Whether nothing but chance can have kept it.
-    was_lucky: bool,
+    held_by_chance: bool,
 }
 
 impl Guarantee {
     fn text(self, verdict: CapVerdict) -> CornerText {
-        let Guarantee { letter, name, promise, corner, was_lost, was_lucky } = self;
+        let Guarantee { letter, name, definition, corner, was_lost, held_by_chance } = self;
         let kept = if was_lost {
             ["holds now, but", "was lost earlier"]
-        } else if was_lucky {
+        } else if held_by_chance {
             ["only because no", "read was stale"]
         } else {
-            promise
+            definition
         };
         let (state, lines) = corner_text(corner, verdict, kept);
 
@@ -127,7 +127,7 @@ impl Guarantee {
             Corner::Untested => ("untested", "is not tested"),
             Corner::AtRisk => ("at risk", "is at risk"),
             Corner::Kept if was_lost => ("holds now", "holds again"),
-            Corner::Kept if was_lucky => ("by luck", "is kept by luck"),
+            Corner::Kept if held_by_chance => ("by luck", "is kept by luck"),
             Corner::Kept => ("kept", "is kept"),
             Corner::Lost(..) if verdict.network == Network::Healed => ("was lost", "was lost"),
             Corner::Lost(..) => ("lost", "is lost"),

@@ -91,7 +91,7 @@ pub fn value_read(read: &Operation) -> Option<u32> {
 }
 
 fn request_of(step: &Step) -> Option<&ClientRequest> {
-    if let Action::Ask(request) = &step.deed { Some(request) } else { None }
+    if let Action::Request(request) = &step.action { Some(request) } else { None }
 }
 
 /// Returns the value that a request writes, if that is a number of up to four digits.
@@ -215,7 +215,7 @@ fn pose(config: &CapConfig, first_parts: fn(Split) -> Vec<Part>) -> Posed {
 
 /// Says how the problem differs from its scene, if it does.
 fn remark(config: &CapConfig) -> &'static str {
-    let has_crash = config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Crash(_)));
+    let has_crash = config.scenario.steps.iter().any(|step| matches!(step.action, Action::Crash(_)));
     match (last_partition(config).is_some(), has_crash) {
         (true, false) => "",
         (true, true) => "The crashes of the run are left out.",

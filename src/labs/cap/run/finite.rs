@@ -90,14 +90,14 @@ fn by_response(operations: &[Operation]) -> Vec<(Tick, &Operation)> {
 /// Returns the payouts over time, if the run opens one account and then only reads it or withdraws from it.
 fn payouts(operations: &[Operation]) -> Option<TimeSeries<Meter>> {
     let (deposit, later) = operations.split_first()?;
-    let Command::Write(Value::Number(balance @ 1..)) = deposit.action else { return None };
-    let amount = |operation: &Operation| match operation.action {
+    let Command::Write(Value::Number(balance @ 1..)) = deposit.command else { return None };
+    let amount = |operation: &Operation| match operation.command {
         Command::Withdraw(amount) if operation.key == deposit.key => Some(i64::from(amount)),
         _ => None,
     };
     let asked = later
         .iter()
-        .filter(|operation| operation.action.is_write())
+        .filter(|operation| operation.command.is_write())
         .map(amount)
         .sum::<Option<i64>>()
         .filter(|asked| *asked > 0)?;
@@ -156,7 +156,7 @@ fn response_to(operation: &Operation) -> Option<Response> {
     Some(Response {
         client: operation.client,
         server: operation.replica,
-        is_read: matches!(operation.action, Command::Read | Command::Withdraw(_)),
+        is_read: matches!(operation.command, Command::Read | Command::Withdraw(_)),
         invoked: operation.invoked,
         returned: operation.returned?,
         reply,
@@ -166,12 +166,12 @@ fn response_to(operation: &Operation) -> Option<Response> {
 /// Returns the response once more as a harm, if it is the first operation of one of the `unordered` violations.
 fn conflicting(operation: &Operation, response: Response, unordered: &[Violation]) -> Option<Response> {
     // A client that adds to a cart is not shown the cart, so the harm appears only in a later read.
-    if matches!(operation.action, Command::Add(_)) {
+    if matches!(operation.command, Command::Add(_)) {
         return None;
     }
 
     let violation = unordered.iter().find(|it| it.operations.first() == Some(&operation.id))?;
-    let is_payout = matches!(operation.action, Command::Withdraw(_)) && operation.outcome.is_done();
+    let is_payout = matches!(operation.command, Command::Withdraw(_)) && operation.outcome.is_done();
     let reply = if is_payout { Reply::SpentTwice } else { Reply::Conflicting };
     Some(Response { returned: response.returned.max(violation.at), reply, ..response })
 }
@@ -180,7 +180,7 @@ fn conflicting(operation: &Operation, response: Response, unordered: &[Violation
 /// some time in a run that lasts until `end`.
 fn stale_or_lost(operation: &Operation, response: Response, at: Tick, facts: &RunFacts, end: Tick) -> Option<Response> {
     // A single copy also forgets a value that is overwritten, so only a read can show that a plain write broke C.
-    if response.reply != Reply::Correct || matches!(operation.action, Command::Write(_)) {
+    if response.reply != Reply::Correct || matches!(operation.command, Command::Write(_)) {
         return None;
     }
     if response.is_read {

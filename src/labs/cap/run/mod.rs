@@ -112,7 +112,7 @@ pub fn search_spec<P: Protocol>(protocol: P, config: &CapConfig, property: Prope
 ///
 /// Both include the client's round trip. CP adds two round trips to a majority: prepare and accept.
 pub fn exact_latency(config: &CapConfig) -> Option<(Tick, Tick)> {
-    let is_slowed = config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Slow(..)));
+    let is_slowed = config.scenario.steps.iter().any(|step| matches!(step.action, Action::Slow(..)));
     let client = Tick(2 * config.setup().network.client_delay.0);
     match config.latency {
         Latency::Constant(one_way) if !is_slowed => Some((client + Tick(4 * one_way.0), client)),
@@ -141,7 +141,7 @@ impl SideRun {
         let recording = &*self.stats.experiment.recording;
         let mut intervals = Vec::new();
         let mut since = None;
-        for event in recording.events().iter().filter(|event| matches!(event.what, EventKind::Step(_))) {
+        for event in recording.events().iter().filter(|event| matches!(event.kind, EventKind::Step(_))) {
             let is_partitioned = FaultState::at(recording.steps(), event.at).is_partitioned(recording.n_replicas());
             match (since, is_partitioned) {
                 (None, true) => since = Some(event.at),
@@ -158,12 +158,18 @@ impl SideRun {
 
     /// Returns how many messages the cut links dropped.
     pub fn n_dropped(&self) -> usize {
-        self.stats.experiment.recording.journeys().iter().filter(|record| record.fate == DeliveryStatus::Cut).count()
+        self.stats
+            .experiment
+            .recording
+            .messages()
+            .iter()
+            .filter(|record| record.status == DeliveryStatus::Partitioned)
+            .count()
     }
 
     /// Returns the sum of all successful withdrawals.
     pub fn paid_out(&self) -> u64 {
-        let paid = |operation: &Operation| match operation.action {
+        let paid = |operation: &Operation| match operation.command {
             Command::Withdraw(amount) if operation.outcome.is_done() => u64::from(amount),
             _ => 0,
         };
@@ -253,9 +259,9 @@ mod tests {
         let [cp, ap] = run.sides.as_slice() else { panic!("CP and AP") };
         for operation in cp.stats.operations() {
             let counterpart = ap.stats.counterpart(operation, cp.stats.operations()).expect("the same requests");
-            assert_eq!((counterpart.client, &counterpart.action), (operation.client, &operation.action));
+            assert_eq!((counterpart.client, &counterpart.command), (operation.client, &operation.command));
         }
-        assert_ne!(cp.stats.operations()[1].action, ap.stats.operations()[1].action);
+        assert_ne!(cp.stats.operations()[1].command, ap.stats.operations()[1].command);
     }
 
     #[test]

@@ -68,7 +68,7 @@ impl Explained for CapConfig {
 
 fn always_answer() -> Remedy {
     let remedy = Remedy::new("side", "ap", "AP", OWN_COPY).meaning("Always answer").costing("a read can be stale");
-    Remedy { promise: Some("Every running server answers"), ..remedy }
+    Remedy { guarantee: Some("Every running server answers"), ..remedy }
 }
 
 fn refuse_if_unsure() -> Remedy {

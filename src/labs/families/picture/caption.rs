@@ -51,7 +51,7 @@ fn designs(families: &[Family]) -> String {
 fn latest_request(frame: &ComparisonFrame) -> Option<String> {
     let clients = frame.lanes.iter().flat_map(|lane| lane.clients.iter().flatten());
     let latest = clients.map(Client::operation).max_by_key(|operation| operation.invoked)?;
-    Some(format!("{} {} {}.", client_name(latest.client), verb(&latest.action), written(latest)))
+    Some(format!("{} {} {}.", client_name(latest.client), verb(&latest.command), written(latest)))
 }
 
 /// Returns the name of the first client in a lane whose status fits, and the client.
@@ -141,7 +141,7 @@ fn detour(lane: &LaneFrame) -> Option<String> {
 }
 
 fn ordering(lane: &LaneFrame) -> Option<String> {
-    let is_saved = |client: &&Client| client.status == Status::Answered && client.operation().action.is_write();
+    let is_saved = |client: &&Client| client.status == Status::Answered && client.operation().command.is_write();
     let mut writes = lane.clients.iter().flatten().filter(is_saved).map(Client::operation);
     let one = writes.next()?;
     let other = writes.next()?;

@@ -288,7 +288,7 @@ fn items_of(lane: &Lane, stored: &StoredValue) -> Vec<Item> {
     };
     let item = |item: &ShortStr| {
         let mut operations = lane.requests.iter().map(|request| &request.operation);
-        let add = operations.find(|it| it.key == stored.key && it.action == Command::Add(*item));
+        let add = operations.find(|it| it.key == stored.key && it.command == Command::Add(*item));
         Item::new(item.to_string(), add.unwrap_or(last_write), is_discarded)
     };
     items.iter().map(item).collect()
@@ -296,7 +296,7 @@ fn items_of(lane: &Lane, stored: &StoredValue) -> Vec<Item> {
 
 /// Names what a request is about: `milk`, `x=2` or `x`.
 pub fn written(operation: &Operation) -> String {
-    match &operation.action {
+    match &operation.command {
         Command::Add(item) => item.to_string(),
         Command::Write(value) => format!("{}={value}", operation.key),
         Command::Read | Command::Withdraw(_) | Command::Increment(_) => operation.key.to_string(),

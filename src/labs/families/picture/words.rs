@@ -73,15 +73,15 @@ pub fn status(client: &Client, is_narrow: bool) -> String {
     let operation = client.operation();
     match client.status {
         Status::Unknown => "?".to_owned(),
-        Status::Waiting if is_narrow && matches!(operation.action, Command::Write(_)) => {
+        Status::Waiting if is_narrow && matches!(operation.command, Command::Write(_)) => {
             format!("{} …", written(operation))
         }
-        Status::Waiting => format!("{} {}", verb(&operation.action), written(operation)),
+        Status::Waiting => format!("{} {}", verb(&operation.command), written(operation)),
         Status::Lost(_) => format!("{} lost", written(operation)),
         Status::StaleRead if read_value(operation).len() <= 3 => format!("stale: {}", read_value(operation)),
         Status::StaleRead => "stale read".to_owned(),
         Status::Answered if matches!(operation.outcome, Outcome::Declined(_)) => "declined".to_owned(),
-        Status::Answered if !operation.action.is_write() => format!("got {}", read_value(operation)),
+        Status::Answered if !operation.command.is_write() => format!("got {}", read_value(operation)),
         Status::Answered => format!("{}{}", if is_narrow { "" } else { "took " }, wait(client.waited)),
         failed => failure(failed).to_owned(),
     }

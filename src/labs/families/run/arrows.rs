@@ -95,7 +95,7 @@ pub fn arrows<P: Protocol<Message: Purposeful>>(trace: &Trace<P>) -> Vec<Vec<Arr
     let ends = trace.operations.iter().map(|operation| operation.returned.unwrap_or(Tick(u64::MAX)));
     let mut waits: Vec<Wait> = ends.map(|until| Wait { until, answer: None }).collect();
     let mut purposes = Vec::new();
-    for (payload, record) in trace.parcels.iter().zip(&trace.journeys) {
+    for (payload, record) in trace.payloads.iter().zip(&trace.messages) {
         if let Payload::Answer(answer) = payload
             && let wait = &mut waits[answer.op.0 as usize]
             && record.sent <= wait.until
@@ -106,7 +106,7 @@ pub fn arrows<P: Protocol<Message: Purposeful>>(trace: &Trace<P>) -> Vec<Vec<Arr
     }
 
     let replies = replies(&trace.events, &purposes);
-    Messages { records: &trace.journeys, purposes, replies, waits }.fold()
+    Messages { records: &trace.messages, purposes, replies, waits }.fold()
 }
 
 /// Returns the index of each message's reply or rejection. A reply answers the message that was delivered last.
@@ -114,7 +114,7 @@ fn replies(events: &[Event], purposes: &[Purpose]) -> Vec<Option<usize>> {
     let mut replies = vec![None; purposes.len()];
     let mut handled = 0;
     for event in events {
-        match event.what {
+        match event.kind {
             EventKind::Delivered(message) => handled = message.0 as usize,
             EventKind::Sent(reply) if matches!(purposes[reply.0 as usize], Purpose::Reply | Purpose::Rejection) => {
                 replies[handled] = Some(reply.0 as usize);
@@ -176,7 +176,7 @@ impl Messages<'_> {
         let purpose = &self.purposes[message];
         let wait = self.waits[op.0 as usize];
         let is_rejected = self.replies[message].is_some_and(|reply| self.purposes[reply] == Purpose::Rejection);
-        let is_lost = is_rejected || !matches!(record.fate, DeliveryStatus::Delivered | DeliveryStatus::Underway);
+        let is_lost = is_rejected || !matches!(record.status, DeliveryStatus::Delivered | DeliveryStatus::InFlight);
         let is_fetch = matches!(purpose, Purpose::Fetch(_));
         let is_forward = matches!(purpose, Purpose::Forward(_));
 
@@ -210,7 +210,7 @@ impl Messages<'_> {
 }
 
 fn arrival(record: &MessageRecord) -> Option<Tick> {
-    if record.fate == DeliveryStatus::Delivered { record.ended } else { None }
+    if record.status == DeliveryStatus::Delivered { record.ended } else { None }
 }
 
 /// Returns whether `next` adds nothing to its arrow: it is lost again and begins no wait, or its value has arrived before.

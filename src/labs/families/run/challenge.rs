@@ -61,7 +61,7 @@ enum RequestKind {
 
 fn enough_requests(run: &FamiliesRun, kind: RequestKind, min: usize) -> Condition {
     let is_write = kind == RequestKind::Write;
-    let n = run.sides[0].operations().iter().filter(|operation| operation.action.is_write() == is_write).count();
+    let n = run.sides[0].operations().iter().filter(|operation| operation.command.is_write() == is_write).count();
     let noun = if is_write { "write" } else { "read" };
     Condition::new(strings::goal_requests(noun, min, n), n >= min)
 }

@@ -43,8 +43,8 @@ impl Faults {
         let mut series = TimeSeries::default();
         let mut faults = Faults::default();
         for event in events {
-            if let EventKind::Step(step) = event.what {
-                faults.apply(&steps[usize::from(step)].deed);
+            if let EventKind::Step(step) = event.kind {
+                faults.apply(&steps[usize::from(step)].action);
                 series.push(event.at, faults);
             }
         }

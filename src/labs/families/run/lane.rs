@@ -8,7 +8,7 @@ use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::versions::Conflicts;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
-use faultline_model::world::{World, run};
+use faultline_model::world::{Simulator, run};
 
 use super::Family;
 use super::arrows::{Arrow, Purposeful, arrows};
@@ -70,7 +70,7 @@ impl Stores {
 
     /// Returns whether a server has a write's effect: the item that it added, or else its own value.
     pub fn has(&self, server: u8, at: Tick, write: &Operation) -> bool {
-        self.at(server, at).iter().any(|stored| match (&write.action, &stored.value) {
+        self.at(server, at).iter().any(|stored| match (&write.command, &stored.value) {
             (Command::Add(item), Value::Set(items)) => stored.key == write.key && items.contains(item),
             _ => stored.write == write.id,
         })
@@ -84,11 +84,11 @@ impl Lane {
         let finished = run(protocol, &setup);
 
         // A trace has no states, so a second run stops at each of its events.
-        let mut world = World::new(protocol, &setup);
+        let mut simulator = Simulator::new(protocol, &setup);
         let mut stores = Stores::default();
         for events in finished.trace.events.chunk_by(|one, other| one.at == other.at) {
-            world.advance(events[0].at);
-            for (server, (state, _)) in (0..).zip(world.replicas()) {
+            simulator.advance(events[0].at);
+            for (server, (state, _)) in (0..).zip(simulator.replicas()) {
                 stores.record(protocol, events[0].at, server, state);
             }
         }
@@ -127,7 +127,7 @@ impl Lane {
         let stale = stale_read::check(&WriteOrder::new(operations)).violations;
         for (operation, arrows) in operations.iter().zip(arrows) {
             let is_stale_read =
-                !operation.action.is_write() && stale.iter().any(|read| read.operations[0] == operation.id);
+                !operation.command.is_write() && stale.iter().any(|read| read.operations[0] == operation.id);
             let loss = lost.contains(&operation.id).then(|| self.loss(operation, &arrows)).flatten();
             self.requests.push(Request { operation: operation.clone(), arrows, is_stale_read, loss });
         }

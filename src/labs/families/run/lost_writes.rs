@@ -39,7 +39,7 @@ pub fn leaderless(protocol: &Leaderless, run: &Run<Leaderless>) -> Vec<OpId> {
 }
 
 fn acknowledged_writes(operations: &[Operation]) -> impl Iterator<Item = &Operation> {
-    operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_done())
+    operations.iter().filter(|operation| operation.command.is_write() && operation.outcome.is_done())
 }
 
 #[cfg(test)]

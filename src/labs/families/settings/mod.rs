@@ -131,7 +131,7 @@ impl FamiliesConfig {
             n_replicas: SITES,
             n_clients: n_clients(&self.scenario.steps, SITES),
             network,
-            patience: Tick(2 * self.peer_timeout().0 + 10_000),
+            client_timeout: Tick(2 * self.peer_timeout().0 + 10_000),
             routing: Routing::Sticky,
             settle: Tick(3 * self.peer_timeout().0),
             steps: self.scenario.steps.clone(),

@@ -18,7 +18,7 @@ impl FamiliesConfig {
         let setup = Setup { n_clients: 2, n_events_max: EVENTS_MAX, ..self.setup() };
         match self.clients {
             Clients::Fixed => setup,
-            _ => Setup { patience: self.half_round(), ..setup },
+            _ => Setup { client_timeout: self.half_round(), ..setup },
         }
     }
 
@@ -53,7 +53,7 @@ impl FamiliesConfig {
     /// Returns whether the user has crashed a server, and not restarted it, by `at`.
     fn is_down(&self, server: u8, at: Tick) -> bool {
         let mut steps = self.scenario.steps.iter().rev().filter(|step| step.at <= at);
-        let last = steps.find(|step| step.deed == Action::Crash(server) || step.deed == Action::Restart(server));
-        last.is_some_and(|step| step.deed == Action::Crash(server))
+        let last = steps.find(|step| step.action == Action::Crash(server) || step.action == Action::Restart(server));
+        last.is_some_and(|step| step.action == Action::Crash(server))
     }
 }

@@ -72,7 +72,7 @@ impl Actions {
 pub fn with_server(config: &FamiliesConfig, server: u8, is_up: bool) -> FamiliesConfig {
     let mut next = config.clone();
     let scenario = &mut next.scenario;
-    scenario.steps.retain(|step| step.deed != Action::Crash(server) && step.deed != Action::Restart(server));
+    scenario.steps.retain(|step| step.action != Action::Crash(server) && step.action != Action::Restart(server));
     if !is_up && scenario.steps.len() < STEPS_MAX {
         scenario.steps.insert(0, Step::once(Tick::ZERO, Action::Crash(server)));
     }

@@ -54,7 +54,7 @@ fn before_incident(moment: ClusterMoment) -> String {
     }
     let n_working = moment.snapshot.n_working().max(1);
     let pods = pods(n_working);
-    let busy = moment.snapshot.asked as usize / n_working / 10;
+    let busy = moment.snapshot.offered_load as usize / n_working / 10;
     format!("The load is spread over {pods}, at {busy}\u{a0}% [utilisation](term:utilisation). No request fails.")
 }
 
@@ -111,9 +111,9 @@ fn summary(run: &Run) -> String {
     let failed = format!("Requests failed until {errors_s}\u{a0}s after the incident began");
     let without_readiness =
         format!("{failed}: without a [readiness probe](term:readiness-probe), pods get requests while they start.");
-    let coped_at_first = outcome.moments.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0);
-    match (settings.trouble, errors_s) {
-        (Incident::Silent, _) => node_failure_summary(run, converged_s, errors_s),
+    let coped_at_first = outcome.snapshots.get(INCIDENT_S as usize).is_some_and(|it| it.failed == 0);
+    match (settings.incident, errors_s) {
+        (Incident::NodeFailure, _) => node_failure_summary(run, converged_s, errors_s),
         (Incident::Load, 0) => "No request failed, because the pods had enough headroom for the spike.".to_owned(),
         (Incident::Load, _) if coped_at_first => without_readiness,
         (Incident::Load, _) => format!("{failed}, when the [autoscaler](term:hpa) had added enough pods."),
@@ -141,14 +141,14 @@ fn summary(run: &Run) -> String {
 /// Explains a node failure after which the pods were back in `pods_s` seconds, and the errors ended in `errors_s`.
 fn node_failure_summary(run: &Run, pods_s: u32, errors_s: u32) -> String {
     let outcome = run.outcome();
-    let detection = outcome.events.iter().find(|event| matches!(event.what, EventKind::Noticed { .. }));
+    let detection = outcome.events.iter().find(|event| matches!(event.kind, EventKind::NotReady { .. }));
     let Some(detection) = detection.filter(|detection| detection.at_s < INCIDENT_S + errors_s) else {
         return format!(
             "Requests failed for {errors_s}\u{a0}s, until Kubernetes detected the failure. All pods were back {pods_s}\u{a0}s after the crash."
         );
     };
 
-    let is_overloaded = outcome.moments.get(detection.at_s as usize).is_some_and(|it| it.failed > 0);
+    let is_overloaded = outcome.snapshots.get(detection.at_s as usize).is_some_and(|it| it.failed > 0);
     if !is_overloaded && !run.settings.has_readiness {
         return "Requests failed until Kubernetes detected the failure, and again later: without a \
                 [readiness probe](term:readiness-probe), new pods get requests while they start."
@@ -164,7 +164,7 @@ fn node_failure_summary(run: &Run, pods_s: u32, errors_s: u32) -> String {
 pub fn working(run: &Run) -> Option<String> {
     let settings = &run.settings;
     let incident = run.sole_incident()?;
-    let n_left = run.outcome().moments.get(INCIDENT_S as usize + 1)?.n_working();
+    let n_left = run.outcome().snapshots.get(INCIDENT_S as usize + 1)?.n_working();
     let busy = usize::from(settings.busy_permille / 10);
 
     match incident {
@@ -175,7 +175,7 @@ pub fn working(run: &Run) -> Option<String> {
             let times = usize::from(settings.load_times);
             Some(format!("Demand in the spike: {busy}\u{a0}% × {times} = {}\u{a0}%", busy * times))
         }
-        Incident::Silent => survivor_load(settings, busy, n_left),
+        Incident::NodeFailure => survivor_load(settings, busy, n_left),
         _ => None,
     }
 }

@@ -116,13 +116,13 @@ fn timer(frame: &Frame, place: NodeBox, status: &NodeStatus) -> Html {
 
 /// Returns the colours of a pod, here and in the control loop.
 pub fn pod_tone(frame: &Frame, pod: &PodSnapshot) -> Tone {
-    match pod.stage {
+    match pod.phase {
         PodPhase::Working if pod.load_percent > 100 => Tone::Red,
         PodPhase::Working if frame.moment.details.is_updating && !pod.is_new => Tone::Grey,
         PodPhase::Working => Tone::Pen,
-        _ if pod.is_asked => Tone::Lost,
+        _ if pod.is_ready => Tone::Lost,
         PodPhase::Starting => Tone::New,
-        PodPhase::Paused => Tone::Wait,
+        PodPhase::CrashLoopBackOff => Tone::Wait,
         PodPhase::Unreachable => Tone::Ghost,
     }
 }
@@ -142,10 +142,10 @@ impl Pods<'_> {
     /// Renders an arrow to each column of pods that gets requests. It is red if one of them cannot answer.
     fn requests(&self) -> Html {
         let mut arrows: Vec<(i32, bool)> = Vec::new();
-        for pod in self.frame.moment.snapshot.pods.iter().filter(|pod| pod.is_asked) {
+        for pod in self.frame.moment.snapshot.pods.iter().filter(|pod| pod.is_ready) {
             let is_crowded = self.grid.cell[0] < ARROW_PITCH_MIN;
             let x = if is_crowded { node_box(self.frame, pod.node.into()).centre() } else { self.centre(pod)[0] };
-            let fails = pod.stage != PodPhase::Working;
+            let fails = pod.phase != PodPhase::Working;
             match arrows.iter_mut().find(|(other, _)| *other == x) {
                 Some((_, any_fails)) => *any_fails |= fails,
                 None => arrows.push((x, fails)),
@@ -200,7 +200,7 @@ impl Pods<'_> {
     fn label(&self, pod: &PodSnapshot) -> Html {
         let [x, y] = self.centre(pod);
         let [width, height] = self.grid.pod_size();
-        if pod.stage == PodPhase::Paused {
+        if pod.phase == PodPhase::CrashLoopBackOff {
             let half = self.radius();
             let bar = |x: i32| format!("M{x} {}v{}", y - half, 2 * half);
             return stroke("pause", bar(x - half / 2) + &bar(x + half / 2), Tone::Wait);

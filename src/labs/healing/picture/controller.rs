@@ -125,7 +125,7 @@ fn tokens(frame: &Frame) -> [Vec<Tone>; 3] {
     let (n_present, n_wanted, tone) = match frame.control_loop {
         ControlLoop::Replicas { n_seen, n_wanted } => (n_seen, n_wanted, Tone::Grey),
         ControlLoop::Update { n_wanted, .. } => {
-            (snapshot.pods.iter().filter(|pod| pod.is_new && pod.is_asked).count(), n_wanted, Tone::Pen)
+            (snapshot.pods.iter().filter(|pod| pod.is_new && pod.is_ready).count(), n_wanted, Tone::Pen)
         }
         ControlLoop::Kubelet { n_pods, .. } => (snapshot.n_working(), n_pods, Tone::Grey),
         ControlLoop::Autoscaler { .. } => (0, 0, Tone::Grey),
@@ -142,7 +142,7 @@ fn stage(frame: &Frame, index: usize, words: &StageText, tokens: &[Tone]) -> Htm
     let top = layout.stage_top;
     let [width, height] = layout.stage_size;
     let is_busy = frame.moment.is_acting() || matches!(frame.control_loop, ControlLoop::Kubelet { .. });
-    let is_fooled = frame.moment.snapshot.pods.iter().any(|pod| pod.stage == PodPhase::Unreachable && pod.is_asked);
+    let is_fooled = frame.moment.snapshot.pods.iter().any(|pod| pod.phase == PodPhase::Unreachable && pod.is_ready);
     let class = match index {
         0 if is_fooled => "red",
         2 if !is_busy => "soft",

@@ -129,7 +129,7 @@ pub struct Slots(Vec<usize>);
 impl Slots {
     pub fn new(outcome: &KubernetesOutcome) -> Slots {
         let mut slots: Vec<usize> = Vec::new();
-        for snapshot in &outcome.moments {
+        for snapshot in &outcome.snapshots {
             let n_known = slots.len();
             for pod in snapshot.pods.iter().skip_while(|pod| usize::from(pod.id) < n_known) {
                 let others = snapshot.pods.iter().filter(|other| other.node == pod.node && other.id < pod.id);

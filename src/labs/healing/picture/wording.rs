@@ -210,7 +210,7 @@ pub fn describe(control_loop: ControlLoop, moment: ClusterMoment) -> String {
     let phases = [
         (PodPhase::Unreachable, "unreachable"),
         (PodPhase::Starting, "starting"),
-        (PodPhase::Paused, "in restart back-off"),
+        (PodPhase::CrashLoopBackOff, "in restart back-off"),
         (PodPhase::Working, "working"),
     ];
     for (phase, state) in phases.into_iter().filter(|(phase, _)| moment.n_in_phase(*phase) > 0) {

@@ -50,5 +50,5 @@ fn load_without_fullest_node(run: &Run) -> Option<u32> {
     let n_on = |node| before.pods.iter().filter(|pod| pod.node == node).count();
     let n_left = before.pods.len() - (0..run.settings.n_nodes).map(n_on).max()?;
     let capacity = n_left as u32 * u32::from(run.settings.limit.max(1));
-    (capacity > 0).then(|| before.asked.div_ceil(10 * capacity))
+    (capacity > 0).then(|| before.offered_load.div_ceil(10 * capacity))
 }

@@ -65,7 +65,7 @@ impl Activity {
 
     /// Returns what the pods on failed nodes are waiting for, if there are any.
     fn for_failed_nodes(moment: ClusterMoment) -> Option<Activity> {
-        let unreachable = moment.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Unreachable);
+        let unreachable = moment.snapshot.pods.iter().filter(|pod| pod.phase == PodPhase::Unreachable);
         let nodes: Vec<_> = unreachable.map(|pod| moment.details.nodes[usize::from(pod.node)]).collect();
         if nodes.is_empty() {
             None
@@ -89,7 +89,7 @@ pub struct History {
 
 /// Returns whether several recoveries are under way, of which [`Activity::at`] names only one.
 fn has_overlap(moment: ClusterMoment) -> bool {
-    let mut nodes = moment.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Unreachable).map(|pod| pod.node);
+    let mut nodes = moment.snapshot.pods.iter().filter(|pod| pod.phase == PodPhase::Unreachable).map(|pod| pod.node);
     let Some(first) = nodes.next() else { return false };
     nodes.any(|node| node != first) || moment.n_in_phase(PodPhase::Starting) > 0
 }

@@ -55,7 +55,7 @@ impl Run {
     }
 
     pub fn incident(&self) -> Option<Incident> {
-        self.script.has_incident.then_some(self.settings.trouble)
+        self.script.has_incident.then_some(self.settings.incident)
     }
 
     /// Returns the incident if nothing else happens. The formulas and the explanations of an outcome assume that.
@@ -67,14 +67,14 @@ impl Run {
 
     /// Returns whether all that happens is the failure of a node without pods, which harms nobody.
     pub fn fails_empty_node(&self) -> bool {
-        let mut pods = self.outcome().moments.iter().flat_map(|snapshot| &snapshot.pods);
-        self.sole_incident() == Some(Incident::Silent) && pods.all(|pod| pod.stage != PodPhase::Unreachable)
+        let mut pods = self.outcome().snapshots.iter().flat_map(|snapshot| &snapshot.pods);
+        self.sole_incident() == Some(Incident::NodeFailure) && pods.all(|pod| pod.phase != PodPhase::Unreachable)
     }
 
     /// Returns a second of the run, or its last one.
     pub fn moment(&self, second: usize) -> ClusterMoment<'_> {
         let second = second.min(self.result.details.len() - 1);
-        ClusterMoment { second, snapshot: &self.outcome().moments[second], details: &self.result.details[second] }
+        ClusterMoment { second, snapshot: &self.outcome().snapshots[second], details: &self.result.details[second] }
     }
 
     pub fn moment_at(&self, at: Tick) -> ClusterMoment<'_> {
@@ -93,7 +93,7 @@ impl Run {
             while let Some(record) = actions.next_if(|record| record.at_s <= event.at_s) {
                 lines.push((record.at_s, strings::action(record)));
             }
-            lines.push((event.at_s, word(&event.what)));
+            lines.push((event.at_s, word(&event.kind)));
         }
         lines.extend(actions.map(|record| (record.at_s, strings::action(record))));
         lines
@@ -113,12 +113,12 @@ impl<'a> ClusterMoment<'a> {
     }
 
     pub fn n_in_phase(self, phase: PodPhase) -> usize {
-        self.snapshot.pods.iter().filter(|pod| pod.stage == phase).count()
+        self.snapshot.pods.iter().filter(|pod| pod.phase == phase).count()
     }
 
     /// Returns the load on the busiest working pod, in per cent of its capacity.
     pub fn load_percent(self) -> Option<u16> {
-        let working = self.snapshot.pods.iter().filter(|pod| pod.stage == PodPhase::Working);
+        let working = self.snapshot.pods.iter().filter(|pod| pod.phase == PodPhase::Working);
         working.map(|pod| pod.load_percent).max()
     }
 

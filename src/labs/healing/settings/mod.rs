@@ -17,7 +17,7 @@ use crate::platform::query_values::Choices;
 /// Incidents with their names in the query string.
 pub const INCIDENTS: Choices<Option<Incident>> = &[
     ("none", None),
-    ("node", Some(Incident::Silent)),
+    ("node", Some(Incident::NodeFailure)),
     ("load", Some(Incident::Load)),
     ("update", Some(Incident::Update)),
     ("database", Some(Incident::Database)),
@@ -58,7 +58,7 @@ impl Default for HealingConfig {
 
 impl HealingConfig {
     pub fn incident(&self) -> Option<Incident> {
-        self.script.has_incident.then_some(self.run.trouble)
+        self.script.has_incident.then_some(self.run.incident)
     }
 
     pub fn end(&self) -> Tick {
@@ -106,7 +106,7 @@ impl Config for HealingConfig {
             .advanced("nodes-and-pods"),
         row("start", strings::START, &IntegerSetting { lens: lens!(run.start_s), min: 1, max: 300, stops: STARTS }),
         row("grace", strings::GRACE, &IntegerSetting { lens: lens!(run.grace_s), min: 20, max: 600, stops: GRACES }),
-        row("luck", strings::EARLY_DETECTION, &SliderSetting { lens: lens!(run.luck_s), min: 0, max: |_| 15 })
+        row("luck", strings::EARLY_DETECTION, &SliderSetting { lens: lens!(run.phase_s), min: 0, max: |_| 15 })
             .link_only("silence"),
         row(
             "tolerate",
@@ -164,7 +164,7 @@ const INCIDENT: Lens<HealingConfig, Option<Incident>> = Lens {
     get: HealingConfig::incident,
     set: |config, incident| {
         config.script.has_incident = incident.is_some();
-        config.run.trouble = incident.unwrap_or(Settings::DEFAULT.trouble);
+        config.run.incident = incident.unwrap_or(Settings::DEFAULT.incident);
     },
 };
 

@@ -93,7 +93,7 @@ fn describe_activity(focus: Focus, activity: &Activity) -> String {
 
 /// Returns how long all running servers took to learn of the subject's latest crash, once they have.
 fn detection_time(focus: Focus) -> Option<String> {
-    let crash = focus.record.views.deaths.iter().rfind(|it| it.replica == focus.subject && it.at <= focus.at)?;
+    let crash = focus.record.views.crashes.iter().rfind(|it| it.replica == focus.subject && it.at <= focus.at)?;
     let tally = focus.tally();
     let known = crash.known.filter(|known| crash.at < *known && *known <= focus.at && tally.count == tally.total)?;
     Some(seconds(known - crash.at, 1))

@@ -62,7 +62,7 @@ impl LivePicture for MembershipConfig {
         let links = Links::Between(vec![vec![Endpoint::Replica(server)], vec![Endpoint::Replica(MONITOR)]]);
         let target = HoldTarget::Links(links);
         let is_watched = self.has_monitor() && server != MONITOR;
-        let is_delayed = steps.iter().rev().find_map(|step| match &step.deed {
+        let is_delayed = steps.iter().rev().find_map(|step| match &step.action {
             Action::Hold(held) if is_watched && *held == target => Some(true),
             Action::Release(held) if is_watched && held.as_ref().is_none_or(|held| *held == target) => Some(false),
             Action::Slow(slow, by) if !is_watched && *slow == server => Some(*by > Tick::ZERO),

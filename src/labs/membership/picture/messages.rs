@@ -95,7 +95,8 @@ fn progress(focus: Focus, ring: &Ring, hop: &Hop) -> i32 {
         None => 50,
     };
     let is_waiting = record.was_held && hop.arrival().is_none_or(|arrival| arrival > focus.at);
-    let is_stopped = matches!(record.fate, DeliveryStatus::Cut | DeliveryStatus::Lost | DeliveryStatus::Dropped);
+    let is_stopped =
+        matches!(record.status, DeliveryStatus::Partitioned | DeliveryStatus::Lost | DeliveryStatus::Dropped);
     let limit = if is_waiting || is_stopped { obstacle - 6 } else { 100 };
     (elapsed.min(100) as i32).min(limit)
 }

@@ -15,13 +15,13 @@ pub fn measures() -> Table<MembershipConfig, MembershipRun> {
     let mut table = Table::<MembershipConfig, MembershipRun>::default();
 
     table.bound("wrong_*", "1", whole, |_, run, bound| {
-        limit(Measure::FalsePositives, &bound, count(run.record.views.alarms.len()))
+        limit(Measure::FalsePositives, &bound, count(run.record.views.false_positives.len()))
     });
     table.bound("crashes_*", "1", whole, |_, run, bound| {
-        limit(Measure::Crashes, &bound, count(run.record.views.deaths.len()))
+        limit(Measure::Crashes, &bound, count(run.record.views.crashes.len()))
     });
     table.bound("known_ms_*", "5000", whole, |_, run, bound| {
-        limit(Measure::DetectionMs, &bound, millis(slowest_detection(&run.record.views.deaths)))
+        limit(Measure::DetectionMs, &bound, millis(slowest_detection(&run.record.views.crashes)))
     });
     table.bound("stuck_ms_*", "4000", whole, |config, run, bound| {
         limit(Measure::DelayMs, &bound, millis(Some(longest_hold(&config.scenario.steps, run.record.end))))
@@ -65,9 +65,9 @@ fn slowest_detection(crashes: &[CrashDetection]) -> Option<Tick> {
 
 /// Returns the longest time from a `hold` step to the next `release`, or to the end of the run.
 fn longest_hold(steps: &[Step], end: Tick) -> Tick {
-    let holds = steps.iter().filter(|step| matches!(step.deed, Action::Hold(_)));
+    let holds = steps.iter().filter(|step| matches!(step.action, Action::Hold(_)));
     let duration = |hold: &Step| {
-        let is_end = |step: &&Step| matches!(step.deed, Action::Release(_)) && step.at >= hold.at;
+        let is_end = |step: &&Step| matches!(step.action, Action::Release(_)) && step.at >= hold.at;
         Tick(steps.iter().find(is_end).map_or(end, |step| step.at).0.saturating_sub(hold.at.0))
     };
     holds.map(duration).max().unwrap_or_default()

@@ -51,12 +51,12 @@ impl LiveRun for MembershipConfig {
         let mut panel = Panel { hops, servers, time_scale: ONE_MONITOR.time_scale, ..Panel::default() };
 
         let marks = if let Some(record) = record {
-            let marks = observations::marks(&record.views, config.detector, &trace.journeys, steps);
+            let marks = observations::marks(&record.views, config.detector, &trace.messages, steps);
             panel.lab_data = LabData::new(Rc::new(record));
             marks
         } else {
             let views = MembershipViews::from_trace(&trace);
-            let (monitor, marks, narration) = monitor::observe(phases, &views, &trace.journeys, until);
+            let (monitor, marks, narration) = monitor::observe(phases, &views, &trace.messages, until);
             panel.lab_data = LabData::new(monitor);
             panel.narration = narration;
             marks
@@ -158,7 +158,7 @@ fn simulated(config: &MembershipConfig, has_monitor: bool) -> MembershipConfig {
 
 fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     match message {
-        Message::Beat => Some((MessageGlyph::Heartbeat, false)),
+        Message::Heartbeat => Some((MessageGlyph::Heartbeat, false)),
         Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
         Message::Ping { .. } => Some((MessageGlyph::Request, false)),
         _ => None,

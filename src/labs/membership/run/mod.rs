@@ -34,8 +34,8 @@ impl MembershipRun {
     pub fn compute(config: &MembershipConfig) -> MembershipRun {
         let protocol = config.protocol();
         let (record, finished) = ClusterRecord::from_scenario(config);
-        let payloads = &finished.trace.parcels;
-        let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Beat));
+        let payloads = &finished.trace.payloads;
+        let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Heartbeat));
         let n_probes = payloads.iter().filter(is_probe).count() as u64;
         let n_sent = payloads.len() as u64;
         let experiment = Experiment::from_run(&protocol, finished, config.servers);

@@ -169,17 +169,17 @@ impl MonitoredRun<'_> {
         let heartbeats = || self.messages.iter().filter(|record| (record.from, record.to) == ends);
 
         let resets = steps.iter().filter(|step| {
-            matches!(step.deed, Action::Crash(MONITOR) | Action::Restart(MONITOR))
+            matches!(step.action, Action::Crash(MONITOR) | Action::Restart(MONITOR))
                 && last_transition(steps, MONITOR, step.at).at == step.at
         });
-        let delivered = heartbeats().filter(|record| record.fate == DeliveryStatus::Delivered);
+        let delivered = heartbeats().filter(|record| record.status == DeliveryStatus::Delivered);
         let mut all = vec![(Tick::ZERO, Event::Reset)];
         all.extend(resets.map(|step| (step.at, Event::Reset)));
         all.extend(delivered.filter_map(|record| Some((record.ended?, Event::Heard))));
         sort_by_time(&mut all, |(at, _)| *at);
         all.extend(self.overdue_events(&all));
 
-        let lost = heartbeats().filter(|record| record.fate == DeliveryStatus::Lost);
+        let lost = heartbeats().filter(|record| record.status == DeliveryStatus::Lost);
         all.extend(lost.filter_map(|record| Some((lost_at(record, steps)?, Event::Lost))));
         for (index, change) in self.views.changes.iter().enumerate() {
             if change.replica == MONITOR && change.about == server && change.state == State::Dead {
@@ -233,6 +233,6 @@ fn about_monitor(step: &Step, steps: &[Step]) -> Option<&'static str> {
     if is_monitor_down(steps, step.at) {
         return Some(MONITOR_DOWN);
     }
-    let is_restart = matches!(step.deed, Action::Restart(MONITOR));
+    let is_restart = matches!(step.action, Action::Restart(MONITOR));
     is_restart.then_some("The monitor has restarted, and listens for heartbeats again.")
 }

@@ -42,7 +42,7 @@ pub struct Transition {
 pub fn last_transition(steps: &[Step], server: u8, at: Tick) -> Transition {
     let mut last = Transition { at: Tick::ZERO, is_down: false };
     for step in steps.iter().filter(|step| step.at <= at) {
-        let is_down = match step.deed {
+        let is_down = match step.action {
             Action::Crash(target) if target == server => true,
             Action::Restart(target) if target == server => false,
             _ => continue,
@@ -59,7 +59,7 @@ pub fn last_transition(steps: &[Step], server: u8, at: Tick) -> Transition {
 pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
     let (mut bands, mut down): (Vec<Band>, BTreeSet<u8>) = Default::default();
     for step in steps {
-        let has_changed = match step.deed {
+        let has_changed = match step.action {
             Action::Crash(server) => down.insert(server),
             Action::Restart(server) => down.remove(&server),
             _ => false,
@@ -80,7 +80,7 @@ pub fn downtime_bands(steps: &[Step]) -> Vec<Band> {
 
 /// Returns a mark for each crash that all servers have detected, and for each false positive.
 pub fn marks(views: &MembershipViews, detector: DetectorKind, messages: &[MessageRecord], steps: &[Step]) -> Vec<Mark> {
-    let mut all: Vec<Mark> = views.deaths.iter().filter_map(detection_by_all).collect();
+    let mut all: Vec<Mark> = views.crashes.iter().filter_map(detection_by_all).collect();
 
     // Only the first accusation is marked, until all servers consider the accused alive again.
     let mut accusers_by_server = vec![0_u32; usize::from(views.n)];
@@ -158,7 +158,7 @@ pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step])
     let mut missing = Vec::new();
     let mut last_heard_sent = Tick::ZERO;
     for record in sent.iter().rev().filter(|record| (record.from, record.to) == server_to_observer) {
-        if record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= change.at) {
+        if record.status == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= change.at) {
             last_heard_sent = record.sent;
             break;
         }
@@ -167,7 +167,7 @@ pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step])
 
     // Only heartbeats that should have arrived by now count as lost.
     let overdue = || missing.iter().filter(|record| record.due <= change.at);
-    if overdue().any(|record| record.fate == DeliveryStatus::Cut) {
+    if overdue().any(|record| record.status == DeliveryStatus::Partitioned) {
         return "its heartbeats were lost at the cut link".to_owned();
     }
     if last_transition(steps, change.about, change.at).at > last_heard_sent {
@@ -177,7 +177,7 @@ pub fn cause(change: &StateChange, heartbeats: &[MessageRecord], steps: &[Step])
         return LATE.to_owned();
     }
 
-    match overdue().filter(|record| matches!(record.fate, DeliveryStatus::Lost | DeliveryStatus::Dropped)).count() {
+    match overdue().filter(|record| matches!(record.status, DeliveryStatus::Lost | DeliveryStatus::Dropped)).count() {
         0 if missing.is_empty() => "the timeout ran out before its next heartbeat was sent".to_owned(),
         0 => LATE.to_owned(),
         1 => "one lost heartbeat was enough".to_owned(),

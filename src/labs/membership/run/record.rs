@@ -28,7 +28,7 @@ impl Hop {
     }
 
     pub fn arrival(&self) -> Option<Tick> {
-        if self.record.fate == DeliveryStatus::Delivered { self.record.ended } else { None }
+        if self.record.status == DeliveryStatus::Delivered { self.record.ended } else { None }
     }
 
     /// Returns when the message arrives, or would have.
@@ -37,7 +37,7 @@ impl Hop {
     }
 
     pub fn is_lost(&self, at: Tick) -> bool {
-        !matches!(self.record.fate, DeliveryStatus::Delivered | DeliveryStatus::Underway) && self.record.due <= at
+        !matches!(self.record.status, DeliveryStatus::Delivered | DeliveryStatus::InFlight) && self.record.due <= at
     }
 }
 
@@ -170,7 +170,7 @@ impl ClusterRecord {
         let mut last_delivered: Option<Delivery> = None;
 
         for event in &trace.events {
-            match event.what {
+            match event.kind {
                 EventKind::Delivered(id) => {
                     let index = id.0 as usize;
                     last_delivered = messages[index].map(|(hop, message)| Delivery { index, hop, message });
@@ -195,13 +195,13 @@ impl ClusterRecord {
     fn add_sent(&mut self, hop: Hop, message: &Message, cause: Option<(&Message, Option<usize>)>) -> Option<usize> {
         let (leg, index) = match (message, cause) {
             (Message::Gossip(_), _) => return None,
-            (Message::Beat, _) => {
+            (Message::Heartbeat, _) => {
                 self.heartbeats.push(hop);
                 return None;
             }
-            (Message::Ping { .. }, Some((Message::Try { .. }, probe))) => (Leg::Ping, probe?),
+            (Message::Ping { .. }, Some((Message::PingReq { .. }, probe))) => (Leg::Ping, probe?),
             (Message::Ping { .. }, _) => (Leg::Ping, self.start_probe(hop)),
-            (Message::Try { .. }, _) => (Leg::Request, self.probes.iter().rposition(|probe| probe.by == hop.from)?),
+            (Message::PingReq { .. }, _) => (Leg::Request, self.probes.iter().rposition(|probe| probe.by == hop.from)?),
             (Message::Ack { .. }, _) => (Leg::Ack, cause?.1?),
         };
         let probe = &mut self.probes[index];
@@ -238,7 +238,7 @@ impl Delivery<'_> {
 
 /// Returns each message of a trace if it is between servers, and otherwise `None`.
 fn peer_messages(trace: &Trace<Membership>) -> Vec<Option<(Hop, &Message)>> {
-    let messages = trace.messages().map(|(record, payload)| match payload {
+    let messages = trace.messages_with_payloads().map(|(record, payload)| match payload {
         Payload::Peer(message) => Some((Hop::new(record)?, message)),
         _ => None,
     });
@@ -248,9 +248,9 @@ fn peer_messages(trace: &Trace<Membership>) -> Vec<Option<(Hop, &Message)>> {
 /// Returns the news in `message` that its receiver has noted.
 fn rumour(note: &Note, hop: Hop, message: &Message) -> Option<Rumour> {
     let update = message.updates().iter().find(|update| match *note {
-        Note::Believes { about, state, .. } => (update.about, update.state) == (about, state),
-        Note::Objects { .. } => update.about == hop.to && update.state != State::Alive,
-        Note::AsksHelpers { .. } => false,
+        Note::StateChanged { about, state, .. } => (update.about, update.state) == (about, state),
+        Note::Refutes { .. } => update.about == hop.to && update.state != State::Alive,
+        Note::IndirectProbe { .. } => false,
     })?;
     Some(Rumour { hop, about: update.about, state: update.state, incarnation: update.incarnation })
 }

@@ -82,16 +82,16 @@ pub struct MembershipConfig {
 
 impl Default for MembershipConfig {
     fn default() -> Self {
-        let Swim { timeout, n_helpers, patience, gossip, n_told } = Swim::default();
+        let Swim { timeout, n_helpers, suspicion_multiplier, gossip, fanout } = Swim::default();
         MembershipConfig {
             servers: 10,
             detector: DetectorKind::Swim,
             watcher: Watcher::All,
             helpers: n_helpers,
-            suspicion_multiplier: patience,
+            suspicion_multiplier,
             interval: Tick::SECOND,
             ack_timeout: timeout,
-            fanout: n_told,
+            fanout,
             gossip_interval: gossip,
             heartbeat_timeout: Tick::from_secs(5),
             phi: 8,
@@ -120,9 +120,9 @@ impl MembershipConfig {
         Swim {
             timeout: self.ack_timeout,
             n_helpers: self.helpers,
-            patience: self.suspicion_multiplier,
+            suspicion_multiplier: self.suspicion_multiplier,
             gossip: self.gossip_interval,
-            n_told: self.fanout,
+            fanout: self.fanout,
         }
     }
 
@@ -130,7 +130,7 @@ impl MembershipConfig {
     pub fn protocol(&self) -> Membership {
         let detector = match self.detector {
             DetectorKind::Swim => Detector::Swim(self.swim()),
-            DetectorKind::Timeout => Detector::TimeOut(self.heartbeat_timeout),
+            DetectorKind::Timeout => Detector::Timeout(self.heartbeat_timeout),
             DetectorKind::Accrual => Detector::Accrual { phi: self.phi, intervals: self.intervals },
         };
         Membership { n: self.servers, detector, interval: self.interval }

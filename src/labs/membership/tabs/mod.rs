@@ -92,7 +92,7 @@ fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
 
 /// Renders the times from the latest crash until it was first suspected, first declared and known to all.
 fn detection_times(views: &MembershipViews, at: Tick) -> Html {
-    let last = views.deaths.iter().rev().find(|crash| crash.at <= at);
+    let last = views.crashes.iter().rev().find(|crash| crash.at <= at);
     let after = |stage: fn(&CrashDetection) -> Option<Tick>| {
         let crash = last?;
         stage(crash).filter(|when| *when <= at).map(|when| when - crash.at)
@@ -109,7 +109,7 @@ fn detection_times(views: &MembershipViews, at: Tick) -> Html {
     html! {
         <section class="stages" aria-label={strings::STAGES}>
             <p>{ dynamic_text(strings::since(last)) }</p>
-            if !views.deaths.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
+            if !views.crashes.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
         </section>
     }
 }

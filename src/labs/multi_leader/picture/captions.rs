@@ -40,7 +40,7 @@ pub fn caption(config: &MultiConfig, record: &RunRecord, instant: &Instant) -> S
         None => START.to_owned(),
         Some(Subject::Fault(action)) => fault(record, action, at),
         Some(Subject::Request(request)) => {
-            let kind = if request.action.is_write() { "write" } else { "read" };
+            let kind = if request.command.is_write() { "write" } else { "read" };
             format!("{} sends a {kind} to {}.", person(request.client), city_of(record, request))
         }
         Some(Subject::Answer(request)) => answer(record, request, at),
@@ -81,7 +81,7 @@ fn subject<'a>(record: &'a RunRecord, instant: &Instant<'a>) -> Option<Subject<'
 fn latest_fault<'a>(instant: &Instant<'a>) -> Option<(Tick, Subject<'a>)> {
     let mut latest_first = instant.run.actions.iter().rev().filter(|action| action.at <= instant.at);
     latest_first.find_map(|action| match &action.kind {
-        UserActionKind::Step(Action::Ask(_)) | UserActionKind::Set(..) => None,
+        UserActionKind::Step(Action::Request(_)) | UserActionKind::Set(..) => None,
         UserActionKind::Step(step) => Some((action.at, Subject::Fault(step))),
     })
 }
@@ -120,7 +120,7 @@ fn answer(record: &RunRecord, request: &Operation, at: Tick) -> String {
     }
     let client = person(request.client);
     let city = city_of(record, request);
-    if request.action == Command::Read {
+    if request.command == Command::Read {
         let mut values: Vec<String> = request.outcome.seen().iter().map(|seen| strings::value(&seen.value)).collect();
         values.dedup();
         let seen = if values.is_empty() { "nothing".to_owned() } else { join_words(&values, "and") };

@@ -102,7 +102,7 @@ pub fn remark(scene: &CityScene, client: u8, site: u8) -> Option<Remark> {
     let (words, expression) = match &scene.utterances {
         Some(utterances) => live_remark(&utterances.get(usize::from(client))?.speech)?,
         None => {
-            let is_reading = latest.is_some_and(|latest| latest.action == Command::Read);
+            let is_reading = latest.is_some_and(|latest| latest.command == Command::Read);
             if !is_reading && let Some(complaint) = complaint(scene, client, site) {
                 return Some(complaint);
             }
@@ -148,7 +148,7 @@ fn complaint(scene: &CityScene, client: u8, site: u8) -> Option<Remark> {
     let removal = |item: ShortStr| format!("I removed the\u{a0}{item}!");
     if let Some(lost) = record.recent_losses(scene.at).into_iter().find(|lost| lost.client == client) {
         let removed = record.write_of(lost.id).and_then(|write| write.removed.first());
-        let words = match (&lost.action, removed) {
+        let words = match (&lost.command, removed) {
             (Command::Add(item), _) => {
                 format!("Where {} my\u{a0}{item}?", if item.as_str() == "eggs" { "are" } else { "is" })
             }
@@ -168,9 +168,9 @@ fn complaint(scene: &CityScene, client: u8, site: u8) -> Option<Remark> {
 /// Describes a request while it is under way, and then its result.
 fn result(scene: &CityScene, request: &Operation) -> Remark {
     if request.returned.is_none_or(|returned| returned > scene.at) {
-        return (if request.action.is_write() { "Writing…" } else { "Reading…" }.to_owned(), Expression::Calm);
+        return (if request.command.is_write() { "Writing…" } else { "Reading…" }.to_owned(), Expression::Calm);
     }
-    let words = match (&request.outcome, &request.action) {
+    let words = match (&request.outcome, &request.command) {
         (Outcome::Done(_), Command::Read) => format!("Got {}", values_read(request)),
         (Outcome::Done(_), Command::Add(item)) => format!("Added {item}"),
         (Outcome::Done(_), Command::Increment(amount)) => format!("Added {amount}"),

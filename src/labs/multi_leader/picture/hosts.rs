@@ -45,11 +45,11 @@ impl LivePicture for MultiConfig {
     }
 
     fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
-        let skew = steps.iter().rev().find_map(|step| match step.deed {
+        let skew = steps.iter().rev().find_map(|step| match step.action {
             Action::Skew(skewed, by) if skewed == server => Some(by),
             _ => None,
         });
-        let is_down = steps.iter().rev().find_map(|step| match step.deed {
+        let is_down = steps.iter().rev().find_map(|step| match step.action {
             Action::Crash(crashed) if crashed == server => Some(true),
             Action::Restart(restarted) if restarted == server => Some(false),
             _ => None,

@@ -141,7 +141,7 @@ fn wrong_items(scene: &CityScene, stored: &Stored) -> Vec<ShortStr> {
     let mut wrong: Vec<ShortStr> = scene.record.undone_removals(stored).iter().map(|(_, item)| *item).collect();
     let present = items(&stored.value);
     for lost in scene.record.recent_losses(scene.at).into_iter().filter(|lost| lost.key == stored.key) {
-        match lost.action {
+        match lost.command {
             Command::Add(item) if !present.contains(&item) => wrong.push(item),
             _ => {
                 let removed = scene.record.write_of(lost.id).into_iter().flat_map(|write| &write.removed);

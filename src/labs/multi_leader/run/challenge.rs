@@ -36,7 +36,7 @@ pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
     table.count("steps_*", "5", strings::GOAL_STEPS, |config, _| config.scenario.steps.len());
     table.count("write_ms_*", "5", strings::GOAL_WRITE_MS, |_, run| slowest_write_ms(&run.stats));
     table.count("writes_*", "4", strings::GOAL_WRITES, |_, run| {
-        run.stats.operations().iter().filter(|it| it.action.is_write()).count()
+        run.stats.operations().iter().filter(|it| it.command.is_write()).count()
     });
     table.count("writers_*", "2", strings::GOAL_WRITERS, |config, run| n_writers(config, &run.stats));
 
@@ -87,14 +87,14 @@ fn n_values(config: &MultiConfig, stats: &ClientStats) -> usize {
 
 /// Returns the longest write latency in milliseconds, rounded up.
 fn slowest_write_ms(stats: &ClientStats) -> usize {
-    let writes = stats.operations().iter().filter(|operation| operation.action.is_write());
+    let writes = stats.operations().iter().filter(|operation| operation.command.is_write());
     let latencies = writes.filter_map(|write| Some((write.returned? - write.invoked).0.div_ceil(1_000)));
     latencies.max().unwrap_or_default() as usize
 }
 
 /// Returns the largest number of data centres whose clients successfully wrote the same key.
 fn n_writers(config: &MultiConfig, stats: &ClientStats) -> usize {
-    let writes = || stats.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done());
+    let writes = || stats.operations().iter().filter(|it| it.command.is_write() && it.outcome.is_done());
     let n_sites_by_write = writes().map(|write| {
         let of_same_key = || writes().filter(|other| other.key == write.key);
         let sites = 0..config.sites;

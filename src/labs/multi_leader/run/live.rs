@@ -138,7 +138,7 @@ impl MultiConfig {
         let turns = vec![
             round_request(ANA, RequestTarget::Replica(0), Request::Count, Tick::ZERO),
             round_request(CLEO, RequestTarget::Replica(1), Request::Count, self.gap + Tick::from_micros(100)),
-            round_request(BEN, RequestTarget::InTurn(2), Request::Read, Tick::from_millis(25)),
+            round_request(BEN, RequestTarget::RoundRobin(2), Request::Read, Tick::from_millis(25)),
         ];
         Phase {
             from,

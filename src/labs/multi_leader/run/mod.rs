@@ -115,7 +115,7 @@ impl MultiLeaderRun {
     /// Returns the writes lost to last write wins, each paired with the winning write.
     pub fn lost_writes(&self) -> Vec<LostWrite<'_>> {
         let lost = |loss: &Loss| {
-            Some(LostWrite { loser: self.accepted_write(loss.lost)?, winner: self.accepted_write(loss.kept)? })
+            Some(LostWrite { loser: self.accepted_write(loss.lost)?, winner: self.accepted_write(loss.winner)? })
         };
         self.losses.iter().filter_map(lost).collect()
     }
@@ -136,7 +136,7 @@ impl AcceptedWrite {
 /// Returns the latencies of the answered writes by clients in data centre `site`.
 pub fn write_latencies(stats: &ClientStats, config: &MultiConfig, site: u8) -> Option<Latencies> {
     let is_local_write = |operation: &&Operation| {
-        operation.action.is_write() && config.site_layout().of_client(operation.client) == site
+        operation.command.is_write() && config.site_layout().of_client(operation.client) == site
     };
     let writes: Vec<Operation> = stats.operations().iter().filter(is_local_write).cloned().collect();
     Latencies::from_operations(&writes)
@@ -146,7 +146,7 @@ pub fn write_latencies(stats: &ClientStats, config: &MultiConfig, site: u8) -> O
 /// leader in the first data centre that receives the forwarded write and answers the client directly. Returns `None`
 /// unless latency is constant.
 pub fn closed_form_latency(config: &MultiConfig, site: u8) -> Option<(Tick, Tick)> {
-    let is_slowed = config.scenario.steps.iter().any(|step| matches!(step.deed, Action::Slow(..)));
+    let is_slowed = config.scenario.steps.iter().any(|step| matches!(step.action, Action::Slow(..)));
     let client = Tick(2 * config.setup().network.client_delay.0);
     match config.latency {
         Latency::Constant(_) if site == 0 && !is_slowed => Some((client, client)),
@@ -156,9 +156,9 @@ pub fn closed_form_latency(config: &MultiConfig, site: u8) -> Option<(Tick, Tick
 }
 
 fn accepted_writes(trace: &Trace<MultiLeader>) -> Vec<AcceptedWrite> {
-    let as_write = |event: &Event| match event.what {
+    let as_write = |event: &Event| match event.kind {
         EventKind::Noted { note, .. } => match &trace.notes[note as usize] {
-            Note::Takes { key, version, .. } => {
+            Note::Accepts { key, version, .. } => {
                 Some(AcceptedWrite { at: event.at, key: *key, version: version.clone() })
             }
             _ => None,
@@ -176,9 +176,9 @@ impl PropagationStats {
         let mut known_by_replica: Vec<Vec<Dot>> = vec![Vec::new(); trace.n_replicas.into()];
 
         for event in &trace.events {
-            match event.what {
+            match event.kind {
                 EventKind::Noted { replica, note } => {
-                    let Note::Takes { version, .. } = &trace.notes[note as usize] else { continue };
+                    let Note::Accepts { version, .. } = &trace.notes[note as usize] else { continue };
                     known_by_replica[usize::from(replica)].push(version.dot);
                 }
                 EventKind::Sent(message) => {
@@ -213,14 +213,14 @@ fn update<'a>(
     mut message: MessageId,
 ) -> Option<LeaderUpdate<'a>> {
     let MessageRecord { from: Endpoint::Replica(from), to: Endpoint::Replica(to), .. } =
-        trace.journeys[message.0 as usize]
+        trace.messages[message.0 as usize]
     else {
         return None;
     };
-    while let Payload::Copy(original) = &trace.parcels[message.0 as usize] {
+    while let Payload::Copy(original) = &trace.payloads[message.0 as usize] {
         message = *original;
     }
-    match &trace.parcels[message.0 as usize] {
+    match &trace.payloads[message.0 as usize] {
         Payload::Peer(Message::Update { entry, .. }) if protocol.is_leader(to) => {
             Some(LeaderUpdate { entry, from, to })
         }

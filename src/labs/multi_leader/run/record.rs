@@ -104,9 +104,9 @@ impl Recorder {
         let updates = updates(&phases[0].1, trace);
         let mut record = RunRecord { phases, replicas, writes: Vec::new(), updates, comparisons: Vec::new(), facts };
         for event in &trace.events {
-            let EventKind::Noted { replica, note } = event.what else { continue };
+            let EventKind::Noted { replica, note } = event.kind else { continue };
             match &trace.notes[note as usize] {
-                Note::Takes { key, version, .. } => record.add_write(event.at, *key, version),
+                Note::Accepts { key, version, .. } => record.add_write(event.at, *key, version),
                 Note::Compares { key, new, held } => record.add_comparison(event.at, replica, *key, [new, held]),
                 // A leader whose clock is behind drops its own write without having received another.
                 Note::Drops { key, kept, dropped } if dropped.replaces(kept) => {
@@ -130,7 +130,7 @@ fn updates(protocol: &MultiLeader, trace: &Trace<MultiLeader>) -> Vec<Update> {
         let [from, to] = [from, to].map(|replica| protocol.site_of(replica));
         (from != to).then(|| Update { from, to, entry: entry.clone(), message: *message })
     };
-    trace.messages().filter_map(update).collect()
+    trace.messages_with_payloads().filter_map(update).collect()
 }
 
 impl RunRecord {
@@ -147,7 +147,7 @@ impl RunRecord {
         let leader = version.dot.replica;
         let before = at.0.checked_sub(1).map(|us| self.values_of(leader, key, Tick(us))).unwrap_or_default();
         let mut removed = Vec::new();
-        if matches!(self.facts.operation(version.op).action, Command::Write(Value::Set(_))) {
+        if matches!(self.facts.operation(version.op).command, Command::Write(Value::Set(_))) {
             removed.extend(before.iter().flat_map(|stored| items(&stored.value)));
             removed.retain(|item| !items(&version.value).contains(item));
         }
@@ -267,7 +267,7 @@ impl RunRecord {
         let later = &self.updates[self.updates.partition_point(|update| update.message.sent < write.at)..];
         let arrival = |site: u8| {
             let copies = later.iter().filter(|it| it.to == site && it.entry.version.dot == write.version.dot);
-            copies.filter(|it| it.message.fate == DeliveryStatus::Delivered).filter_map(|it| it.message.ended).min()
+            copies.filter(|it| it.message.status == DeliveryStatus::Delivered).filter_map(|it| it.message.ended).min()
         };
         let mut others = (0..self.protocol().sites).filter(|site| *site != write.site);
         others.try_fold(write.at, |latest, site| Some(latest.max(arrival(site)?)))

@@ -34,7 +34,7 @@ impl Explained for MultiConfig {
         }
 
         let is_mergeable = |action: &Command| !matches!(action, Command::Read | Command::Write(Value::Number(_)));
-        let can_merge = case.facts.operations().iter().any(|operation| is_mergeable(&operation.action));
+        let can_merge = case.facts.operations().iter().any(|operation| is_mergeable(&operation.command));
         let mut remedies = conflicts::remedies(case, "conflicts", can_merge);
         if self.is_held_up(case) {
             let direct =

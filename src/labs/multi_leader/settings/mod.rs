@@ -206,7 +206,7 @@ impl MultiConfig {
             n_clients: n_clients(&self.scenario.steps, self.sites),
             network,
             // Long enough for a round trip to a remote leader.
-            patience: Tick(50_000 + 3 * self.wan_latency.0),
+            client_timeout: Tick(50_000 + 3 * self.wan_latency.0),
             routing: self.routing,
             settle: self.settle(),
             steps: self.scenario.steps.clone(),
@@ -217,8 +217,8 @@ impl MultiConfig {
     /// Returns the settling time at the end of a run. A lost update is retransmitted within two retry intervals and
     /// must then be forwarded. If nothing can be lost, there is no need to wait for that.
     fn settle(&self) -> Tick {
-        let is_harmless = |action: &Action| matches!(action, Action::Ask(_) | Action::Skew(..) | Action::Slow(..));
-        if millionths(self.loss) == 0 && self.scenario.steps.iter().all(|step| is_harmless(&step.deed)) {
+        let is_harmless = |action: &Action| matches!(action, Action::Request(_) | Action::Skew(..) | Action::Slow(..));
+        if millionths(self.loss) == 0 && self.scenario.steps.iter().all(|step| is_harmless(&step.action)) {
             Tick(self.wan_latency.0 / 2)
         } else {
             Tick(4 * self.retry().0)
@@ -442,7 +442,7 @@ mod tests {
     fn client_timeout_allows_for_a_remote_leader() {
         for latency in ["0ms", "200ms"] {
             let config = MultiConfig::from_query(&format!("between={latency}")).0;
-            assert!(config.setup().patience.0 > 2 * config.wan_latency.0 + 10_000);
+            assert!(config.setup().client_timeout.0 > 2 * config.wan_latency.0 + 10_000);
         }
     }
 

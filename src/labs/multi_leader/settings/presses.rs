@@ -72,7 +72,8 @@ impl MultiConfig {
         let carts = record.values_of(self.leader(site), key, at);
         let has_siblings = carts.len() > 1;
         let mut wanted: Vec<ShortStr> = carts.iter().flat_map(|cart| items(&cart.value)).copied().collect();
-        let request = |command| Action::Ask(ClientRequest { client: site, replica: None, key, action: Some(command) });
+        let request =
+            |command| Action::Request(ClientRequest { client: site, replica: None, key, action: Some(command) });
         match toggled {
             Some(item) if wanted.contains(&item) => wanted.retain(|other| *other != item),
             Some(item) if !has_siblings => return vec![request(Command::Add(item))],

@@ -113,7 +113,7 @@ impl<'a> Overload<'a> {
             measure,
             node,
             n_nodes: run.nodes.n() as u32,
-            n_shards: run.placed.placer.n_shards(),
+            n_shards: run.placed.partitioner.n_shards(),
             hottest: run.hottest_key_requests(measure),
             excess: run.skew(outcome, measure, node).saturating_sub(1_000),
         }

@@ -143,8 +143,8 @@ fn celebrity_shares(
     }
 
     let placed = &run.placed;
-    let shard = placed.placer.shard_of(outcome.strategy, placed.hottest.at, &placed.hottest.key);
-    let owner = run.nodes.node_of(shard, placed.placer.n_shards());
+    let shard = placed.partitioner.shard_of(outcome.strategy, placed.hottest.at, &placed.hottest.key);
+    let owner = run.nodes.node_of(shard, placed.partitioner.n_shards());
     let unsalted = run.unsalted.iter().flatten().find(|it| it.strategy == outcome.strategy);
 
     let shares = (0..n).map(|node| {
@@ -190,7 +190,7 @@ fn nodes_of_range_query(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<us
     let fan_out = run.fan_out(outcome, QueryKind::Next);
     let queried = (0..run.nodes.n()).filter(|node| {
         let shards = run.nodes.shards_of(*node, fan_out.read.len() as u32);
-        shards.start.max(fan_out.asked.start) < shards.end.min(fan_out.asked.end)
+        shards.start.max(fan_out.queried.start) < shards.end.min(fan_out.queried.end)
     });
     queried.collect()
 }

@@ -64,8 +64,8 @@ impl Measure {
     pub fn value(self, load: &NodeLoad) -> u64 {
         match self {
             Measure::Data => load.own.bytes,
-            Measure::Reads => load.reads_asked,
-            Measure::Writes => load.writes_asked,
+            Measure::Reads => load.reads_received,
+            Measure::Writes => load.writes_received,
         }
     }
 }
@@ -157,7 +157,7 @@ impl PlacementRun {
 
     /// Returns the number of shards on a node.
     pub fn n_shards_of(&self, node: usize) -> u32 {
-        let shards = self.nodes.shards_of(node, self.placed.placer.n_shards());
+        let shards = self.nodes.shards_of(node, self.placed.partitioner.n_shards());
         shards.end - shards.start
     }
 
@@ -191,13 +191,13 @@ impl StrategyOutcome {
     }
 
     fn new(placed: &PlacementResult, loads: &ShardLoads, nodes: &Nodes) -> StrategyOutcome {
-        let placer = &placed.placer;
+        let partitioner = &placed.partitioner;
         let strategy = loads.strategy;
-        let mut owner = vec![0; placer.n_shards() as usize];
+        let mut owner = vec![0; partitioner.n_shards() as usize];
         for node in 0..nodes.n() {
-            nodes.shards_of(node, placer.n_shards()).for_each(|shard| owner[shard as usize] = node as u16);
+            nodes.shards_of(node, partitioner.n_shards()).for_each(|shard| owner[shard as usize] = node as u16);
         }
-        let cell = |sampled: &SampledKey| owner[placer.shard_of(strategy, sampled.at, &sampled.key) as usize];
+        let cell = |sampled: &SampledKey| owner[partitioner.shard_of(strategy, sampled.at, &sampled.key) as usize];
         StrategyOutcome { strategy, cells: placed.displayed.iter().map(cell).collect(), nodes: loads.per_node(nodes) }
     }
 }

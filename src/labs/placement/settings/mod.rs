@@ -206,7 +206,7 @@ impl PlacementConfig {
 
     /// Returns the salting configuration, or `None` if salting is off.
     pub fn salting(&self) -> Option<Salting> {
-        (self.n_hot > 0).then_some(Salting { n_hot: self.n_hot, m: self.salts, side: self.salt_position })
+        (self.n_hot > 0).then_some(Salting { n_hot: self.n_hot, m: self.salts, position: self.salt_position })
     }
 
     /// Returns the placement job's cache key: the configuration with every setting that does not affect the shards

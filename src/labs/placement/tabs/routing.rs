@@ -97,9 +97,9 @@ pub fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Chart {
 fn misrouted_series(run: &RoutingRun) -> Series {
     let points = run.outcome.seconds.chunks(POINT_S).enumerate().map(|(nth, seconds)| {
         let n_requests: u32 = seconds.iter().map(|stats| stats.n_requests).sum();
-        let n_wrong: u32 = seconds.iter().map(|stats| stats.n_wrong).sum();
+        let n_misrouted: u32 = seconds.iter().map(|stats| stats.n_misrouted).sum();
         let minute = (nth * POINT_S) as f64 / 60.0;
-        (minute, f64::from(n_wrong) * 100.0 / f64::from(n_requests.max(1)))
+        (minute, f64::from(n_misrouted) * 100.0 / f64::from(n_requests.max(1)))
     });
     Series { name: strings::route(run.route).to_owned(), points: points.collect(), band: Vec::new() }
 }

@@ -70,7 +70,9 @@ impl CatchUp {
     /// Records the transfers that arrive. Each stays until the next one, or until a later request starts.
     pub fn add_transfers(&mut self, trace: &Trace<WithOptions>) {
         let mut ends: Option<Tick> = None;
-        for (record, payload) in trace.messages().filter(|(record, _)| record.fate == DeliveryStatus::Delivered) {
+        for (record, payload) in
+            trace.messages_with_payloads().filter(|(record, _)| record.status == DeliveryStatus::Delivered)
+        {
             let (Endpoint::Replica(from), Endpoint::Replica(to), Payload::Peer(message)) =
                 (record.from, record.to, payload)
             else {

@@ -57,15 +57,15 @@ impl Coordinators {
     ///
     /// With siblings, a scripted request goes there too, because the clients use servers' entries in version vectors.
     pub fn redirect(self, step: &Step, keeps_siblings: bool) -> Step {
-        let action = match &step.deed {
+        let action = match &step.action {
             Action::Partition(links) => Action::Partition(self.redirect_links(links)),
             Action::Heal(Some(links)) => Action::Heal(Some(self.redirect_links(links))),
-            Action::Ask(request) if keeps_siblings => {
-                Action::Ask(ClientRequest { replica: Some(self.0 + request.client), ..request.clone() })
+            Action::Request(request) if keeps_siblings => {
+                Action::Request(ClientRequest { replica: Some(self.0 + request.client), ..request.clone() })
             }
             other => other.clone(),
         };
-        Step { deed: action, ..step.clone() }
+        Step { action, ..step.clone() }
     }
 
     fn redirect_links(self, links: &Links) -> Links {

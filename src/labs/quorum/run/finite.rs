@@ -8,7 +8,7 @@ use faultline_model::protocol::Protocol;
 use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
-use faultline_model::world::{Setup, World};
+use faultline_model::world::{Setup, Simulator};
 
 use super::catch_up::CatchUp;
 use super::rounds::{Coordinator, QuorumTrace, Round, marks};
@@ -61,7 +61,7 @@ pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
 
 /// Returns whether a read that is recorded as refused has in fact waited for its timeout.
 fn is_timed_out_read(operation: &Operation, facts: &RunFacts) -> bool {
-    operation.action == Command::Read
+    operation.command == Command::Read
         && matches!(operation.outcome, Outcome::Refused { .. })
         && !facts.is_refused(operation)
 }
@@ -84,7 +84,7 @@ fn fill_panel(finite: &mut FiniteRun, rounds: &[Round], servers: Vec<TimeSeries<
 /// Explains a result. Any client may write or read here, so a success first says whose it is.
 fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Option<String> {
     let operation = &round.operation;
-    if !matches!(operation.action, Command::Read | Command::Write(_)) {
+    if !matches!(operation.command, Command::Read | Command::Write(_)) {
         return None;
     }
     let wording = Wording { facts, names: Names::LETTERS, is_live: false };
@@ -98,15 +98,15 @@ fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Op
 
 /// Returns what each read's coordinator stored when the request arrived. A trace does not record that.
 fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
-    let reads = operations.iter().filter(|operation| !operation.action.is_write());
+    let reads = operations.iter().filter(|operation| !operation.command.is_write());
     let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
     sort_by_time(&mut reads, |(at, _)| *at);
 
-    let mut world = World::new(protocol, setup);
+    let mut simulator = Simulator::new(protocol, setup);
     let mut values = vec![Vec::new(); operations.len()];
     for (at, read) in reads {
-        world.advance(at);
-        let stored = world.replicas().nth(read.replica.into()).map(|(replica, _)| protocol.holdings(replica));
+        simulator.advance(at);
+        let stored = simulator.replicas().nth(read.replica.into()).map(|(replica, _)| protocol.holdings(replica));
         let served = stored.into_iter().flatten().filter(|entry| entry.key == read.key && !entry.is_hint);
         values[read.id.0 as usize] = served.map(|entry| entry.value).collect();
     }
@@ -164,7 +164,7 @@ mod tests {
                 replay.0(&model.panels[0], &finite.layouts[0], &snapshot, end).utterances[0].speech.text.to_lowercase();
             let events = recording.events().iter().map(|event| crate::viz::captions::event_caption(recording, event));
             let labels =
-                (0..recording.journeys().len() as u32).map(|id| recording.label(faultline_model::ids::MessageId(id)));
+                (0..recording.messages().len() as u32).map(|id| recording.label(faultline_model::ids::MessageId(id)));
             let [events, labels] = [events.collect::<String>(), labels.collect()];
             for text in [bubble, model.results[0].caption.clone(), model.explain_at(0, end), events, labels] {
                 assert!(text.contains(said) && !text.contains(unsaid), "{text}");

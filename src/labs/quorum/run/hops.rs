@@ -11,7 +11,10 @@ use crate::lab_kit::live::{MessageGlyph, MessageHop, Participant, ValueCard, Val
 
 /// Returns the messages among the clients' coordinators and the servers.
 pub fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators, initial: i64) -> Vec<MessageHop> {
-    trace.messages().filter_map(|(record, payload)| hop(trace, record, payload, coordinators, initial)).collect()
+    trace
+        .messages_with_payloads()
+        .filter_map(|(record, payload)| hop(trace, record, payload, coordinators, initial))
+        .collect()
 }
 
 fn hop(
@@ -42,7 +45,7 @@ fn moot_from(trace: &Trace<WithOptions>, record: &MessageRecord, message: &Messa
 /// Returns whether a reply is delivered in time. One that arrives after the read has returned is not used.
 fn reaches_read(trace: &Trace<WithOptions>, reply: &MessageRecord, read: OpId) -> bool {
     let Some(read) = trace.operations.get(read.0 as usize) else { return false };
-    reply.fate == DeliveryStatus::Delivered && read.returned.is_none_or(|returned| reply.due <= returned)
+    reply.status == DeliveryStatus::Delivered && read.returned.is_none_or(|returned| reply.due <= returned)
 }
 
 /// Returns a message's glyph, and whether it belongs to a write.
@@ -51,7 +54,7 @@ fn message_glyph(message: &Message, initial: i64) -> Option<(MessageGlyph, bool)
         |versions| MessageGlyph::Value(ValueCard { value: number(versions, initial), style: ValueStyle::Latest });
     Some(match message {
         Message::Store { versions, .. }
-        | Message::Keep { versions, .. }
+        | Message::StoreHint { versions, .. }
         | Message::Repair { versions, .. }
         | Message::HandOff { versions, .. } => (card(versions), true),
         Message::Stored { .. } | Message::Kept { .. } => (MessageGlyph::Ack, true),

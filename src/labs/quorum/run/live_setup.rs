@@ -48,7 +48,7 @@ fn workload(coordinators: Coordinators, config: &QuorumConfig) -> Round {
         turns: vec![ana, ben],
         pause: Tick::from_millis(4 * time_scale),
         period: Tick::from_millis(30 * time_scale),
-        work: if config.has_head_start() { WORK } else { Tick::ZERO },
+        service_time: if config.has_head_start() { WORK } else { Tick::ZERO },
         n_workers: coordinators.0,
     }
 }
@@ -67,7 +67,7 @@ impl QuorumConfig {
     pub(super) fn timing(&self, coordinators: Coordinators) -> Timing {
         let mut timing = Timing::default();
         timing.stream_id = coordinators.stream_ids(self.n);
-        timing.work_max = self.work_max();
+        timing.service_time_max = self.service_time_max();
         timing.initial_count = self.initial;
         timing
     }
@@ -97,7 +97,7 @@ impl QuorumConfig {
 
     /// Returns the most that [`WORK`] may delay a reply. It only decides who replies first, so repairs and duplicates
     /// must not add up to a timeout.
-    fn work_max(&self) -> Tick {
+    fn service_time_max(&self) -> Tick {
         let share = |n_trips: u64| Tick((self.timeout.0 - 1) / n_trips);
         let spare_time = match self.latency {
             Latency::Constant(max) | Latency::Uniform { max, .. } => {

@@ -27,7 +27,7 @@ use std::cell::RefCell;
 use faultline_model::block_diagram::Spec;
 use faultline_model::checks::Property;
 use faultline_model::counterexample::SearchSpec;
-use faultline_model::maths::confidence::Share;
+use faultline_model::maths::confidence::Proportion;
 use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::{availability, availability_by_size, sampled_availability};
 use faultline_model::maths::staleness::within_k;
@@ -87,7 +87,7 @@ pub fn node_availability(config: &QuorumConfig) -> Probability {
 }
 
 /// Returns the sampled availability of reads and of writes.
-pub fn availability_samples(config: &QuorumConfig) -> (Share, Share) {
+pub fn availability_samples(config: &QuorumConfig) -> (Proportion, Proportion) {
     let sample =
         |k| sampled_availability(config.n, k, node_availability(config), N_AVAILABILITY_SAMPLES, config.scenario.seed);
     (sample(config.replicas_per_read()), sample(config.w))
@@ -147,7 +147,7 @@ pub fn sampled_if_complete(config: &QuorumConfig) -> Option<Evaluated> {
 }
 
 fn samples_of<'a>(samples: &'a mut Option<Samples>, config: &QuorumConfig) -> &'a mut Samples {
-    let is_other = samples.as_ref().is_some_and(|samples| !samples.is_of(config.latency, config.scenario.seed));
+    let is_other = samples.as_ref().is_some_and(|samples| !samples.matches(config.latency, config.scenario.seed));
     if is_other {
         *samples = None;
     }

@@ -1,6 +1,6 @@
 //! The quorum lab's figures in sentences: for its report, its tabs and its goals.
 
-use faultline_model::maths::confidence::Share;
+use faultline_model::maths::confidence::Proportion;
 use faultline_model::maths::latency::Latency;
 use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::min_overlap;
@@ -75,7 +75,7 @@ pub fn quorum_report(config: &QuorumConfig, exact: &ClosedForm) -> String {
 }
 
 /// Formats a sampled share with its confidence interval and sample size.
-pub fn sampled_share(sampled: Share) -> String {
+pub fn sampled_share(sampled: Proportion) -> String {
     let (low, high) = sampled.interval95();
     let n = format_thousands(sampled.trials.into());
     if sampled.hits == sampled.trials {

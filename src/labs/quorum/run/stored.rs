@@ -6,7 +6,7 @@ use faultline_model::ids::ShortStr;
 use faultline_model::protocols::leaderless::{Conflicts, Replica, Version};
 use faultline_model::protocols::versions::merged;
 use faultline_model::scenario::ms;
-use faultline_model::world::World;
+use faultline_model::world::Simulator;
 
 use super::catch_up::CatchUp;
 use crate::lab_kit::live::{Participant, ServerView, TimeSeries, ValueStyle, participant_name};
@@ -29,11 +29,11 @@ pub fn replay(config: &QuorumConfig, experiment: &Experiment, catch_up: &mut Cat
     };
 
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
-    let mut world = World::new(&protocol, &setup);
+    let mut simulator = Simulator::new(&protocol, &setup);
     for at in change_times(&*experiment.recording) {
-        world.advance(at);
-        let replicas: Vec<&Replica> = world.replicas().take(config.n.into()).map(|(replica, _)| replica).collect();
-        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+        simulator.advance(at);
+        let replicas: Vec<&Replica> = simulator.replicas().take(config.n.into()).map(|(replica, _)| replica).collect();
+        for (server, (replica, is_up)) in (0..).zip(simulator.replicas()) {
             catch_up.observe(at, Participant::Server(server), replica);
             let values = if server < config.n { cards.of(replica, &replicas) } else { Vec::new() };
             let view =

@@ -20,7 +20,7 @@ pub fn surprises(config: &QuorumConfig, facts: &RunFacts) -> Vec<Anomaly> {
     let mut found = Vec::new();
     for (nth, step) in steps.iter().enumerate() {
         // A run that a slider starts has its faults from time zero.
-        if step.at == Tick::ZERO || !is_fault(&step.deed) {
+        if step.at == Tick::ZERO || !is_fault(&step.action) {
             continue;
         }
         let next_move = steps.get(nth + 1).map_or(Tick(u64::MAX), |next| next.at);

@@ -157,10 +157,10 @@ impl QuorumConfig {
         let total = self.total()?;
 
         let is_constant = phases.iter().all(|(_, phase)| phase.n == self.n);
-        let has_skew = self.scenario.steps.iter().any(|step| matches!(step.deed, Action::Skew(..)));
+        let has_skew = self.scenario.steps.iter().any(|step| matches!(step.action, Action::Skew(..)));
         // Two additions to one set can each miss the other, however large the quorums are.
         let is_register =
-            case.facts.operations().iter().all(|it| matches!(it.action, Command::Read | Command::Write(_)));
+            case.facts.operations().iter().all(|it| matches!(it.command, Command::Read | Command::Write(_)));
         let is_strict = !self.is_sloppy() && self.version_vector_limit().is_none();
         (r + w > total && is_constant && is_strict && is_register && !has_skew).then_some((r, w, total))
     }

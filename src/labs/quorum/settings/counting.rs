@@ -119,7 +119,7 @@ pub fn apply_aliases(params: &mut QueryParams) {
     // Distances are about Ana and Ben, so only requests of the link's own make it a finite scenario.
     let has_distances = params.peek("distance").is_some_and(|text| !matches!(text, "" | "off"));
     let steps = parse_steps(params.peek("do").unwrap_or_default()).0;
-    let has_requests = steps.iter().any(|step| matches!(step.deed, Action::Ask(_)));
+    let has_requests = steps.iter().any(|step| matches!(step.action, Action::Request(_)));
     if has_distances && !has_requests && !params.has("live") {
         params.imply("live", "0");
     }

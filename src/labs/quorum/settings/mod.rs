@@ -277,7 +277,7 @@ impl QuorumConfig {
             n_replicas: self.n_replicas(),
             n_clients: n_clients(&self.scenario.steps, 3),
             network,
-            patience: Tick(2 * self.timeout.0),
+            client_timeout: Tick(2 * self.timeout.0),
             settle: Tick(settle.0 + 2 * slowest.0),
             steps: self.scenario.steps.clone(),
             ..Setup::default()

@@ -1,6 +1,6 @@
 //! The quorum lab's metrics panels: availability, staleness and latency.
 
-use faultline_model::maths::confidence::Share;
+use faultline_model::maths::confidence::Proportion;
 use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub fn strict_note(config: &QuorumConfig) -> Html {
 pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html {
     let config = &session.config;
     let sampled = config.counts_replicas().then(|| availability_samples(config));
-    let line = |name, crashes, probability, sampled: Option<Share>| {
+    let line = |name, crashes, probability, sampled: Option<Proportion>| {
         let cells = [report::crashes(crashes), format::probability(probability)];
         row(name, cells.into_iter().chain(sampled.map(report::sampled_share)).collect())
     };

@@ -32,12 +32,12 @@ impl LivePicture for RaftConfig {
     fn menu_actions(&self, server: u8, steps: &[Step]) -> Vec<(&'static str, Action)> {
         let others = (0..self.servers).filter(|other| *other != server).map(Endpoint::Replica).collect();
         let links = Links::Between(vec![vec![Endpoint::Replica(server)], others]);
-        let is_slow = steps.iter().rev().find_map(|step| match step.deed {
+        let is_slow = steps.iter().rev().find_map(|step| match step.action {
             Action::Slow(slow, by) if slow == server => Some(by > Tick::ZERO),
             _ => None,
         });
         vec![
-            ("Time out now", Action::Stand(server)),
+            ("Time out now", Action::ElectionTimeout(server)),
             ("Cut all its links", Action::Partition(links.clone())),
             ("Reconnect it", Action::Heal(Some(links))),
             match is_slow {

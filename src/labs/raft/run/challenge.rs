@@ -20,7 +20,7 @@ pub fn measures() -> Table<RaftConfig, Experiment> {
         ElectionStats::new(config, run).without_leader.0.div_ceil(1_000) as usize
     });
     table.count("writes_*", "2", strings::GOAL_WRITES, |_, run| {
-        run.recording.operations().iter().filter(|it| it.action.is_write() && it.outcome.is_done()).count()
+        run.recording.operations().iter().filter(|it| it.command.is_write() && it.outcome.is_done()).count()
     });
     table.parsed("missing", "log", parse_rule, |config, _, (label, other_rules)| {
         Condition::new(strings::goal_missing(label), config.rules == other_rules)

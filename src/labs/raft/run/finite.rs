@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::protocols::raft::RaftWithLogs;
 use faultline_model::trace::Recording;
-use faultline_model::world::{Setup, World};
+use faultline_model::world::{Setup, Simulator};
 
 use super::history::ClusterHistory;
 use super::narration;
@@ -46,15 +46,15 @@ pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
 /// Replays a run and observes the servers after each event, because a trace does not record their states.
 fn replay(protocol: &RaftWithLogs, setup: &Setup, recording: &dyn Recording) -> ClusterHistory {
     let mut history = ClusterHistory::new(protocol, setup);
-    let mut world = World::new(protocol, setup);
+    let mut simulator = Simulator::new(protocol, setup);
     for events in recording.events().chunk_by(|one, other| one.at == other.at) {
         let at = events[0].at;
-        world.advance(at);
-        for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
+        simulator.advance(at);
+        for (server, (replica, is_up)) in (0..).zip(simulator.replicas()) {
             history.observe(&protocol.raft, at, server, replica, is_up);
         }
     }
-    history.add_notes(&world.finish().trace);
+    history.add_notes(&simulator.finish().trace);
     history
 }
 

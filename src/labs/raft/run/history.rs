@@ -8,7 +8,7 @@ use faultline_model::ids::OpId;
 use faultline_model::protocols::raft::{Note, Raft, RaftWithLogs, Replica, Role};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Trace};
-use faultline_model::world::{Setup, World};
+use faultline_model::world::{Setup, Simulator};
 
 use crate::lab_kit::live::{LiveViewModel, ServerView, TimeSeries};
 
@@ -96,7 +96,7 @@ impl Status {
         match *replica.role() {
             Role::Follower { leader: Some(_) } => Status::Follower { voted_for: None },
             Role::Follower { leader: None } => Status::Follower { voted_for: replica.voted_for() },
-            Role::Wondering { .. } => Status::PreCandidate,
+            Role::PreCandidate { .. } => Status::PreCandidate,
             Role::Candidate { votes } => Status::Candidate { n_votes: votes.count_ones() },
             Role::Leader { .. } => Status::Leader,
         }
@@ -121,7 +121,7 @@ impl ClusterHistory {
             n_slots: (longest + 2).clamp(N_SLOTS.0, N_SLOTS.1),
             ..ClusterHistory::default()
         };
-        for (server, (replica, is_up)) in (0..).zip(World::new(protocol, setup).replicas()) {
+        for (server, (replica, is_up)) in (0..).zip(Simulator::new(protocol, setup).replicas()) {
             history.observe(&protocol.raft, Tick::ZERO, server, replica, is_up);
         }
         history
@@ -142,7 +142,7 @@ impl ClusterHistory {
 
         let entries = replica.entries();
         let tail = entries[entries.len().saturating_sub(self.n_slots)..].iter().map(|entry| (entry.term, entry.op));
-        let commit_index = replica.n_committed();
+        let commit_index = replica.commit_index();
         let log_len = entries.len() as u32;
         let state = ServerState { status, term, commit_index, log_len, tail: tail.collect() };
         self.servers[usize::from(server)].push(at, Rc::new(state));
@@ -164,12 +164,12 @@ impl ClusterHistory {
     /// Adds the appended, committed and overwritten entries of the finished run.
     pub fn add_notes(&mut self, trace: &Trace<RaftWithLogs>) {
         for event in &trace.events {
-            let EventKind::Noted { replica: server, note } = event.what else {
+            let EventKind::Noted { replica: server, note } = event.kind else {
                 continue;
             };
             let at = event.at;
             match trace.notes[note as usize] {
-                Note::Takes { ref entry, index } => {
+                Note::Appends { ref entry, index } => {
                     let text = if entry.is_read { "read".to_owned() } else { entry.text() };
                     self.appended.insert(entry.op, Appended { at, leader: server, index, text });
                 }
@@ -229,5 +229,5 @@ impl ClusterHistory {
 }
 
 fn is_acknowledged_write(operation: &Operation) -> bool {
-    operation.action.is_write() && operation.outcome.is_done()
+    operation.command.is_write() && operation.outcome.is_done()
 }

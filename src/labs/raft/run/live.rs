@@ -213,17 +213,17 @@ fn leader_bands(trace: &Trace<RaftWithLogs>) -> Vec<Band> {
 /// term of its last entry, as the logs do.
 fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
     Some(match message {
-        Message::Append { entries, .. } => match entries.last() {
+        Message::AppendEntries { entries, .. } => match entries.last() {
             Some(entry) => {
                 (MessageGlyph::Value(ValueCard { value: entry.term.into(), style: ValueStyle::Uncommitted }), true)
             }
             None => (MessageGlyph::Heartbeat, true),
         },
-        Message::Appended { reply: AppendResult::Stored, .. } => (MessageGlyph::Ack, true),
-        Message::Appended { reply: AppendResult::Refused, .. } => (MessageGlyph::Nack, true),
-        Message::Appended { reply: AppendResult::Heard, .. } => return None,
-        Message::Forward(_) | Message::Would { .. } | Message::Ask { .. } => (MessageGlyph::Request, false),
-        Message::Sure { is_yes, .. } | Message::Vote { is_yes, .. } => {
+        Message::AppendEntriesReply { reply: AppendResult::Stored, .. } => (MessageGlyph::Ack, true),
+        Message::AppendEntriesReply { reply: AppendResult::Refused, .. } => (MessageGlyph::Nack, true),
+        Message::AppendEntriesReply { reply: AppendResult::Heartbeat, .. } => return None,
+        Message::Forward(_) | Message::PreVote { .. } | Message::RequestVote { .. } => (MessageGlyph::Request, false),
+        Message::PreVoteReply { is_yes, .. } | Message::RequestVoteReply { is_yes, .. } => {
             (if *is_yes { MessageGlyph::Ack } else { MessageGlyph::Nack }, false)
         }
     })

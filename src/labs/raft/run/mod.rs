@@ -37,7 +37,7 @@ pub fn search_spec(config: &RaftConfig, property: Property) -> SearchSpec<Raft> 
     // Between two steps of the deep search, leaders send one heartbeat and no election timer fires.
     let heartbeat = config.heartbeat.min(Tick(config.election_timeout.0 - 1));
     let scope = Scope { special: 1, can_stand: true, ..spec.scope };
-    SearchSpec { scope, long: Some(DeepSearch::new(heartbeat)), ..spec }
+    SearchSpec { scope, deep_search: Some(DeepSearch::new(heartbeat)), ..spec }
 }
 
 /// Simulates the configuration and checks its guarantees, including the absence of a split brain.

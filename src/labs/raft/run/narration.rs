@@ -31,7 +31,7 @@ pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSer
 
     for event in trace.events.iter().filter(|event| event.at > Tick::ZERO) {
         let at = event.at;
-        let sentence = match event.what {
+        let sentence = match event.kind {
             EventKind::Leads { replica, .. } => {
                 leader_without_commit = Some(replica);
                 let election = history.elections.iter().find(|it| it.at == at && it.leader == replica);
@@ -79,12 +79,12 @@ fn describe_note(note: &Note, server: u8, at: Tick, history: &ClusterHistory) ->
     let is_undecided = |candidate| history.state(candidate, at).is_some_and(|state| state.status != Status::Leader);
 
     Some(match *note {
-        Note::Wonders { .. } => {
+        Note::PreVote { .. } => {
             format!(
                 "{who}’s election timeout expires. {who} first asks whether it could win ([pre-vote](term:pre-vote))."
             )
         }
-        Note::Stands { term } => format!(
+        Note::BecomesCandidate { term } => format!(
             "{who} has timed out and becomes a [candidate](term:leader-election) in term {term}. It votes for itself and sends RequestVote."
         ),
         Note::Votes { candidate, term } if is_undecided(candidate) => {

@@ -102,7 +102,7 @@ pub fn action_menu(page: &RaftPage) -> Html {
     };
     let election_button = match page.selection.selected {
         Some(Selection::Replica(server)) if can_campaign(server) => {
-            let onclick = page.on_action().reform(move |_| Action::Stand(server));
+            let onclick = page.on_action().reform(move |_| Action::ElectionTimeout(server));
             html! { <div class="deeds">{ button(strings::START_ELECTION, onclick) }</div> }
         }
         _ => placeholder(),

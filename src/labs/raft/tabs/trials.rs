@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_jobs::tasks::RaftRuns;
-use faultline_model::maths::confidence::Share;
+use faultline_model::maths::confidence::Proportion;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
 
     let lost = job.output.clone().unwrap_or_default();
     let verdict = match &job.output {
-        Some(lost) if job.is_settled => strings::lost_runs(Share { hits: lost.len() as u32, trials: N_RUNS }),
+        Some(lost) if job.is_settled => strings::lost_runs(Proportion { hits: lost.len() as u32, trials: N_RUNS }),
         _ => strings::TRIALS_RUNNING.to_owned(),
     };
     let next_seed = next_losing_seed(&lost, config);

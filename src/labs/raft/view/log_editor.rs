@@ -273,7 +273,7 @@ impl Editor {
     fn play_on(&self) {
         let mut config = RaftConfig { rules: self.session.config.rules, has_pre_vote: false, ..initial_config() };
         config.set_logs(Some(self.logs.clone()));
-        config.scenario.steps = vec![Step::once(FIRST_TIMEOUT, Action::Stand(self.candidate()))];
+        config.scenario.steps = vec![Step::once(FIRST_TIMEOUT, Action::ElectionTimeout(self.candidate()))];
         config.scenario.live.until = Some(Tick::ZERO);
         self.session.restart(config);
         browser::focus_after_render(".living .play".to_owned(), browser::focus_if_lost);

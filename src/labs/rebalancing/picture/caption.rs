@@ -154,7 +154,7 @@ fn rule(config: &RebalancingConfig, kind: SchemeKind) -> &'static str {
 fn balance(state: &State) -> String {
     format!(
         "The fullest server holds {} times its fair share.",
-        fixed(f64::from(state.evenness.max_permille) / 1_000.0, 2)
+        fixed(f64::from(state.balance.max_permille) / 1_000.0, 2)
     )
 }
 

@@ -183,7 +183,7 @@ fn photos(config: &RebalancingConfig, result: &SchemeResult, has_moved: bool) ->
         return Vec::new();
     }
 
-    let tracked = result.outcome.iter().flat_map(|outcome| &outcome.followed);
+    let tracked = result.outcome.iter().flat_map(|outcome| &outcome.tracked);
     let photos = tracked.zip(PHOTOS).filter_map(|(key, (_, hash))| {
         Some(Photo { hash, owners: [key.owners[0]?, key.owners[usize::from(has_moved)]?] })
     });

@@ -62,7 +62,7 @@ fn add_final_state(table: &mut Table<RebalancingConfig, SchemeResult>) {
         Condition::new(strings::goal_keys(&max.text, most), is_done(result) && max.admits(most))
     });
     table.bound("fullest_max", "1.15", ratio_as_permille, |_, result, max| {
-        let permille = result.end().map_or(0, |state| state.evenness.max_permille);
+        let permille = result.end().map_or(0, |state| state.balance.max_permille);
         let now = fixed_against(f64::from(permille) / 1_000.0, max.value as f64 / 1_000.0, 2);
         Condition::new(strings::goal_fullest(&max.text, &now), is_done(result) && max.admits(permille.into()))
     });

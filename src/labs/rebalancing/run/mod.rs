@@ -237,12 +237,12 @@ pub fn placements(config: &RebalancingConfig, result: &SchemeResult, at: usize) 
     let from = if is_stateless { at } else { 0 };
     let mut before = Placement::new(scheme, &nodes(outcome.states.get(from)?), 0, config.seed);
     for state in outcome.states.get(from + 1..=at)? {
-        before.on_nodes(scheme, &nodes(state), config.seed);
+        before.set_nodes(scheme, &nodes(state), config.seed);
     }
 
     let mut after = before.clone();
     if let Some(state) = outcome.states.get(at + 1) {
-        after.on_nodes(scheme, &nodes(state), config.seed);
+        after.set_nodes(scheme, &nodes(state), config.seed);
     }
     Some([before, after])
 }

@@ -135,7 +135,7 @@ pub struct RebalancingConfig {
     pub key: String,
     /// The node that the buttons remove or fail.
     pub node: u16,
-    /// Settings of the overload figure. Its `decider` and `seed` are overridden for each run.
+    /// Settings of the overload figure. Its `mode` and `seed` are overridden for each run.
     pub overload: Overload,
     /// Fingerprint of the run at the time its URL was shared.
     pub trace: Option<String>,
@@ -326,7 +326,7 @@ impl Config for RebalancingConfig {
         row(
             "o",
             strings::overload::INCIDENT,
-            &ChoiceSetting { lens: lens!(overload.trouble), choices: INCIDENTS, name: strings::overload::incident },
+            &ChoiceSetting { lens: lens!(overload.incident), choices: INCIDENTS, name: strings::overload::incident },
         )
         .in_optional_section(),
         row(
@@ -386,7 +386,7 @@ impl Config for RebalancingConfig {
             "oo",
             strings::overload::OPERATOR_ACTION,
             &ChoiceSetting {
-                lens: lens!(overload.order),
+                lens: lens!(overload.action),
                 choices: OPERATOR_ACTIONS,
                 name: strings::overload::operator_action,
             },

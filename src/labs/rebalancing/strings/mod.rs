@@ -235,7 +235,7 @@ pub fn fullest_short(config: &RebalancingConfig, result: &SchemeResult, at: usiz
     match result.stage(at) {
         None => NONE.to_owned(),
         Some(_) if result.n_keys < config.n_keys => "not compared".to_owned(),
-        Some((_, _, after)) => format_factor(after.evenness.max_permille),
+        Some((_, _, after)) => format_factor(after.balance.max_permille),
     }
 }
 
@@ -331,7 +331,7 @@ pub fn loads_hint(stage: &Stage) -> String {
     let n = stage.loads.len();
     let left_out =
         if n > LOADS_MAX { format!("These are the first {LOADS_MAX} of {n} servers. ") } else { String::new() };
-    format!("{left_out}{}", migration_source(stage.meanwhile))
+    format!("{left_out}{}", migration_source(stage.migration_source))
 }
 
 /// Returns the hint above the list of transfers, which says whether the list is truncated.
@@ -388,7 +388,7 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
 
     lines.push(format!("Shown: {}", scheme(config.kind)));
     if let Some((_, stage, _)) = run.result(config.kind).stage(config.at) {
-        lines.push(migration_source(stage.meanwhile));
+        lines.push(migration_source(stage.migration_source));
         lines.extend(stage.loads.iter().take(LOADS_MAX).map(load_line));
     }
 
@@ -440,7 +440,7 @@ fn scheme_lines(config: &RebalancingConfig, result: &SchemeResult, lines: &mut V
 
     let Some(state) = outcome.states.last() else { return };
     if outcome.stages.is_empty() {
-        lines.push(format!("{name}: {}", evenness_sentence(None, state)));
+        lines.push(format!("{name}: {}", balance_sentence(None, state)));
     }
     lines.push(format!("{name}: a look-up needs {}", lookup_cost(config, result.kind, state)));
     if state.n_shards > 0 {
@@ -463,7 +463,7 @@ fn change_lines(config: &RebalancingConfig, result: &SchemeResult, at: usize, li
     }
     lines.push(format!("{name}: {}", transfer_sentence(result, stage)));
     let closed_cv = closed_form.and_then(|closed_form| closed_form.cv_after);
-    lines.push(format!("{name}: {}", evenness_sentence(closed_cv, after)));
+    lines.push(format!("{name}: {}", balance_sentence(closed_cv, after)));
 }
 
 /// Formats the moved share: `90.9 % of the keys move (formula 90.91 %, even spread 9.09 %)`.
@@ -486,9 +486,9 @@ fn transfer_sentence(result: &SchemeResult, stage: &Stage) -> String {
     }
 }
 
-fn evenness_sentence(closed_cv: Option<f64>, state: &State) -> String {
+fn balance_sentence(closed_cv: Option<f64>, state: &State) -> String {
     let closed_form = closed_cv.map(|closed_form| format!(" (formula {})", fixed(closed_form, 3))).unwrap_or_default();
-    let even = state.evenness;
+    let even = state.balance;
     format!(
         "the fullest server has {} its fair share, the emptiest {}, coefficient of variation {}{closed_form}",
         format_factor(even.max_permille),
@@ -568,9 +568,9 @@ pub fn goal_gb(min: &str) -> String {
 
 /// UI strings of the overload figure.
 pub mod overload {
-    use faultline_model::placement::overload::{Decider, Incident, OperatorAction, OverloadOutcome};
+    use faultline_model::placement::overload::{Incident, OperatorAction, OverloadOutcome, RebalancingMode};
 
-    use crate::labs::rebalancing::tabs::overload::{DECIDERS, OverloadRuns};
+    use crate::labs::rebalancing::tabs::overload::{MODES, OverloadRuns};
     use crate::ui::format::{format_thousands, percent_from_permille, pluralise};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";
@@ -603,10 +603,10 @@ pub mod overload {
         }
     }
 
-    pub fn decider(decider: Decider) -> &'static str {
-        match decider {
-            Decider::Cluster => "Automatic",
-            Decider::Human => "Manual",
+    pub fn mode(mode: RebalancingMode) -> &'static str {
+        match mode {
+            RebalancingMode::Cluster => "Automatic",
+            RebalancingMode::Human => "Manual",
         }
     }
 
@@ -627,24 +627,24 @@ pub mod overload {
 
     /// Returns the figure's lines in the text report.
     pub fn lines(runs: &OverloadRuns) -> Vec<String> {
-        let line = |(decider, outcome): (&Decider, &OverloadOutcome)| {
+        let line = |(mode, outcome): (&RebalancingMode, &OverloadOutcome)| {
             let last = match outcome.last_failure_s() {
                 Some(second) => format!("the last request failed after {} min", second / 60),
                 None => "no request failed".to_owned(),
             };
             format!(
                 "Overload, {}: {} of {} requests failed, {} were answered late; at most {} declared dead at once, false alarms: {}; {}; longest wait {}\u{a0}s; {last}",
-                if *decider == Decider::Cluster { "the cluster decides" } else { "a human decides" },
+                if *mode == RebalancingMode::Cluster { "the cluster decides" } else { "a human decides" },
                 percent_from_permille(outcome.failed_permille().into(), 1),
                 format_thousands(outcome.n_asked),
                 percent_from_permille(outcome.late_permille().into(), 1),
                 outcome.n_suspected_max,
-                outcome.n_false_alarms,
+                outcome.n_false_positives,
                 pluralise(outcome.n_transfers as usize, "transfer"),
                 outcome.wait_max_ms() / 1_000
             )
         };
-        DECIDERS.iter().zip(&runs.0).map(line).collect()
+        MODES.iter().zip(&runs.0).map(line).collect()
     }
 }
 

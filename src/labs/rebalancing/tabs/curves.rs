@@ -40,8 +40,8 @@ fn sampled_moves(curves: &Curves, scheme: usize, name: &str) -> Series {
     let mut series = Series { name: name.to_owned(), points: Vec::new(), band: Vec::new() };
     for (n, samples) in &curves.moved {
         let moved = samples[scheme].moved;
-        let low = (moved.value - moved.half).max(0.0);
-        let high = (moved.value + moved.half).min(1.0);
+        let low = (moved.value - moved.half_width).max(0.0);
+        let high = (moved.value + moved.half_width).min(1.0);
         series.points.push((f64::from(*n), moved.value * 100.0));
         series.band.push((low * 100.0, high * 100.0));
     }
@@ -110,8 +110,8 @@ pub fn tokens_table(config: &RebalancingConfig, curves: Option<&Curves>) -> Html
         let after = outcome.states.get(config.at + 1)?;
         let cells = vec![
             nonzero_percent(stage.moved_ppm(), 1),
-            strings::format_factor(after.evenness.max_permille),
-            strings::cv(after.evenness.cv_ppm),
+            strings::format_factor(after.balance.max_permille),
+            strings::cv(after.balance.cv_ppm),
             strings::senders_and_receivers(stage),
         ];
         Some(row(v.to_string(), cells))

@@ -1,7 +1,7 @@
 //! Compares automatic and manual rebalancing under the same incident. Automatic rebalancing can turn the false
 //! positives of a failure detector into a cascading failure.
 
-use faultline_model::placement::overload::{self, DURATION_S, Decider, Overload, OverloadOutcome};
+use faultline_model::placement::overload::{self, DURATION_S, Overload, OverloadOutcome, RebalancingMode};
 use yew::prelude::*;
 
 use crate::lab_kit::sections::side_topic::SideTopic;
@@ -24,12 +24,12 @@ pub struct OverloadRuns(pub [OverloadOutcome; 2]);
 impl OverloadRuns {
     /// Runs both simulations.
     pub fn compute(settings: &Overload) -> OverloadRuns {
-        OverloadRuns(DECIDERS.map(|decider| overload::run(&Overload { decider, ..*settings })))
+        OverloadRuns(MODES.map(|mode| overload::run(&Overload { mode, ..*settings })))
     }
 }
 
 /// The deciders, in the order of [`OverloadRuns`].
-pub const DECIDERS: [Decider; 2] = [Decider::Cluster, Decider::Human];
+pub const MODES: [RebalancingMode; 2] = [RebalancingMode::Cluster, RebalancingMode::Human];
 
 /// Renders the chart, with its totals below it.
 pub fn figure(settings: &Overload, is_narrow: bool) -> Html {
@@ -39,14 +39,14 @@ pub fn figure(settings: &Overload, is_narrow: bool) -> Html {
 
 /// Charts the share of failed requests over time.
 pub fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Chart {
-    let series = DECIDERS.iter().zip(&runs.0).map(|(decider, outcome)| {
-        let points = outcome.moments.chunks(POINT_S).zip(outcome.failed.chunks(POINT_S)).enumerate();
+    let series = MODES.iter().zip(&runs.0).map(|(mode, outcome)| {
+        let points = outcome.snapshots.chunks(POINT_S).zip(outcome.failed.chunks(POINT_S)).enumerate();
         let points = points.map(|(at, (samples, failed))| {
-            let n_requests: u32 = samples.iter().flatten().map(|sample| sample.asked).sum();
+            let n_requests: u32 = samples.iter().flatten().map(|sample| sample.requests).sum();
             let percent = f64::from(failed.iter().sum::<u32>()) * 100.0 / f64::from(n_requests.max(1));
             ((at * POINT_S) as f64 / 60.0, percent)
         });
-        Series { name: strings::decider(*decider).to_owned(), points: points.collect(), band: Vec::new() }
+        Series { name: strings::mode(*mode).to_owned(), points: points.collect(), band: Vec::new() }
     });
     let series: Vec<Series> = series.collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |most: f64, (_, y)| most.max(*y));

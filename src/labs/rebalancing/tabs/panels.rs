@@ -22,7 +22,7 @@ pub fn metrics(config: &RebalancingConfig, run: &RebalancingRun) -> Html {
         let moved = closed_form
             .and_then(|closed_form| closed_form.moved)
             .map_or_else(none, |share| nonzero_percent(strings::ppm(share), 2));
-        let cv = result.states(config.at).map_or_else(none, |[_, after]| strings::cv(after.evenness.cv_ppm));
+        let cv = result.states(config.at).map_or_else(none, |[_, after]| strings::cv(after.balance.cv_ppm));
         let closed_cv = closed_form.and_then(|closed_form| closed_form.cv_after).map_or_else(none, |cv| fixed(cv, 3));
         let lookup_cost = result.end().map_or_else(none, |state| strings::lookup_cost(config, *kind, state));
         let between = strings::between_old(result, config.at);

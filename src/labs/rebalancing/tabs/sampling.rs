@@ -182,7 +182,7 @@ mod tests {
             let n = f64::from(*n);
             // Allow twice the half-width of the 95 % interval. The seeds are fixed, so this cannot be flaky.
             let is_near = |sampled: &PlacementSample, expected: f64| {
-                (sampled.moved.value - expected).abs() < 2.0 * sampled.moved.half
+                (sampled.moved.value - expected).abs() < 2.0 * sampled.moved.half_width
             };
             assert!(
                 is_near(by_mod, n / (n + 1.0)) && is_near(by_ring, 1.0 / (n + 1.0)),

@@ -117,8 +117,8 @@ impl Playable {
         let is_awaited = request.result.is_none_or(|(returned, _)| at < returned);
         let carries_write = request.client == Client::Writer && !hop.is_reply;
         let still_matters = is_awaited || carries_write;
-        let is_underway = at < hop.due && is_linked;
-        is_underway && still_matters && self.is_followed(request, at)
+        let is_in_flight = at < hop.due && is_linked;
+        is_in_flight && still_matters && self.is_followed(request, at)
     }
 
     /// Returns the time of the first result of this client's that comes after a time.

@@ -62,7 +62,7 @@ fn states(picture: &Picture, current: State) -> Html {
 fn failures(geometry: &Geometry, view: &BreakerView) -> Html {
     let Geometry { wire_y, switch: [hinge, contact], .. } = *geometry;
     let middle = hinge.midpoint(contact) - geometry.pick(0, 6);
-    if view.rules.window != Window::Row {
+    if view.rules.window != Window::Consecutive {
         return lines("soft", [middle, wire_y + 35], SMALL, &strings::failure_count(view));
     }
     let n_dots = view.rules.n_min as i32;

@@ -17,7 +17,7 @@ const BREAKER: &str = "[circuit breaker](term:circuit-breaker)";
 /// Explains the state of the service at `at`.
 pub fn caption(run: &Run, at: Tick) -> String {
     let settings = run.settings();
-    if at >= settings.end && settings.trouble_for > Tick::ZERO && !settings.reaches_incident() {
+    if at >= settings.end && settings.incident_duration > Tick::ZERO && !settings.reaches_incident() {
         return "The run ends before the incident starts. Under Settings, Advanced, start it earlier or lengthen the run."
             .to_owned();
     }
@@ -67,7 +67,7 @@ fn during(run: &Run, incident: Incident, snapshot: &Snapshot, at: Tick) -> Strin
         (Incident::Shard, _) => "One shard in ten is down, so every request for that shard fails.",
         (Incident::Down, _) => "The server rejects every request at once.",
     };
-    let lacks_calls = |breaker: &BreakerView| breaker.rules.window != Window::Row && breaker.lacks_calls();
+    let lacks_calls = |breaker: &BreakerView| breaker.rules.window != Window::Consecutive && breaker.lacks_calls();
     match snapshot.breaker.filter(lacks_calls) {
         Some(breaker) => {
             format!("{effect} The {BREAKER} is still closed: it has counted fewer than {} calls.", breaker.rules.n_min)
@@ -80,7 +80,7 @@ fn during(run: &Run, incident: Incident, snapshot: &Snapshot, at: Tick) -> Strin
 /// Returns the caption for a time at which no incident is under way.
 fn healthy(run: &Run, at: Tick) -> String {
     let settings = run.settings();
-    let load = pluralise_large(settings.asked_per_s.into(), "request");
+    let load = pluralise_large(settings.arrival_rate.into(), "request");
     let capacity = format_thousands(settings.capacity_per_s.into());
     if !run.has_capacity() {
         return format!("The load of {load} a second exceeds the capacity of {capacity}, so some must wait or fail.");
@@ -90,16 +90,16 @@ fn healthy(run: &Run, at: Tick) -> String {
     }
 
     let recovery = run.goodput_recovery();
-    let has_no_outage = settings.trouble_for == Tick::ZERO && recovery == Recovery::NeverDown;
+    let has_no_outage = settings.incident_duration == Tick::ZERO && recovery == Recovery::NeverDown;
     let is_before_outage = at <= run.healthy_until() || (has_no_outage && is_small(settings));
     if is_before_outage {
-        return if settings.asked_per_s == settings.capacity_per_s {
+        return if settings.arrival_rate == settings.capacity_per_s {
             format!("The load of {load} a second equals the capacity, so there is no headroom.")
         } else {
             format!("The load of {load} a second fits the capacity of {capacity}, so the queue stays short.")
         };
     }
-    if at < settings.trouble_at {
+    if at < settings.incident_start {
         return "The server is running again.".to_owned();
     }
 
@@ -116,7 +116,7 @@ fn healthy(run: &Run, at: Tick) -> String {
 fn wasting(run: &Run, at: Tick) -> String {
     let settings = run.settings();
     // The run's verdict says nothing about the time between two outages.
-    let is_between_outages = (run.healthy_until()..settings.trouble_at).contains(&at);
+    let is_between_outages = (run.healthy_until()..settings.incident_start).contains(&at);
     let stays_down = run.outcome.recovery == Recovery::StillDown && !is_between_outages;
     let is_stuck =
         stays_down && settings.breaker.is_none() && load_in_storm(settings) >= f64::from(settings.capacity_per_s);
@@ -141,7 +141,7 @@ fn lasting_overload(run: &Run) -> String {
     let settings = run.settings();
     let capacity = format_thousands(settings.capacity_per_s.into());
     if !run.has_capacity() {
-        let load = format_thousands(settings.asked_per_s.into());
+        let load = format_thousands(settings.arrival_rate.into());
         return format!(
             "The {load} new requests a second alone exceed the capacity of {capacity}, so the queue cannot drain."
         );
@@ -155,7 +155,7 @@ fn lasting_overload(run: &Run) -> String {
 /// Says when goodput returns. If the service `stays_down` within the run, only the formula can tell.
 fn draining(run: &Run, stays_down: bool) -> String {
     match run.inputs.closed_form() {
-        Some(ClosedForm::Back(after)) if stays_down => {
+        Some(ClosedForm::Recovers(after)) if stays_down => {
             let rounded_s = (after.0 + Tick::SECOND.0 / 2) / Tick::SECOND.0;
             format!("The backlog is draining: by formula, goodput returns {rounded_s}\u{a0}s after the outage.")
         }
@@ -164,25 +164,25 @@ fn draining(run: &Run, stays_down: bool) -> String {
 }
 
 fn defers_retries(run: &Run) -> bool {
-    run.sends_retries() && run.settings().pause != RetryBackoff::None
+    run.sends_retries() && run.settings().backoff != RetryBackoff::None
 }
 
 /// Names the setting that ended the overload.
 fn remedy(run: &Run) -> &'static str {
     let settings = run.settings();
     let has_opened =
-        run.breaker_states.iter().any(|(state, span)| *state == State::Open && span.end > settings.trouble_at);
+        run.breaker_states.iter().any(|(state, span)| *state == State::Open && span.end > settings.incident_start);
     let has_shed = settings.queue_max.is_some_and(|max| run.outcome.slots.iter().any(|slot| slot.n_waiting >= max));
 
     if has_opened {
         "the [circuit breaker](term:circuit-breaker) held back requests until a trial succeeded"
-    } else if matches!(settings.trouble, Incident::Down | Incident::Shard) && !defers_retries(run) {
+    } else if matches!(settings.incident, Incident::Down | Incident::Shard) && !defers_retries(run) {
         "failed requests left no backlog"
-    } else if settings.trouble == Incident::Stopped && settings.trouble_for < tipping_outage(settings) {
+    } else if settings.incident == Incident::Stopped && settings.incident_duration < tipping_outage(settings) {
         "its backlog was too short for requests to time out"
     } else if has_shed {
         "[load shedding](term:load-shedding) limited the backlog"
-    } else if settings.order == QueueDiscipline::NewestFirst {
+    } else if settings.queue_discipline == QueueDiscipline::Lifo {
         "it serves the newest requests first, before they time out"
     } else if settings.drops_expired {
         "it drops requests that have timed out instead of working on them"

@@ -60,7 +60,7 @@ impl Curves {
     pub fn new(run: &Run, bounds: [i32; 4]) -> Curves {
         let [left, right, top, bottom] = bounds;
         let settings = run.settings();
-        let load = settings.asked_per_s;
+        let load = settings.arrival_rate;
         let points = points(run, [left, right]);
 
         let peak = points.iter().map(|point| point.sent).fold(load, u32::max);
@@ -112,7 +112,7 @@ impl RateAxis {
     }
 
     fn ticks(&self, settings: &Settings) -> Vec<(String, i32)> {
-        let load = settings.asked_per_s;
+        let load = settings.arrival_rate;
         let levels = [load, 0, load * u32::from(settings.n_tries), self.max];
         let levels = levels.into_iter().filter(|level| *level <= self.max);
         spaced(levels.map(|level| (level.to_string(), self.y(level))), LEVEL_GAP)
@@ -120,7 +120,7 @@ impl RateAxis {
 }
 
 fn time_ticks(settings: &Settings, sides: [i32; 2]) -> Vec<(String, i32)> {
-    let times = [settings.end, settings.trouble_at, settings.incident_end(), Tick::ZERO];
+    let times = [settings.end, settings.incident_start, settings.incident_end(), Tick::ZERO];
     let times = times.into_iter().filter(|at| *at <= settings.end);
     spaced(times.map(|at| (short_seconds(at), x_of(at, settings.end, sides))), TIME_GAP)
 }
@@ -131,8 +131,8 @@ impl Point {
         let n_sent = slots.iter().map(|slot| slot.n_sent).sum();
         let n_answered = slots.iter().map(|slot| slot.n_answered).sum();
         // The newest requests may still be answered.
-        let n_asked: u32 = slots.iter().rev().skip(1).map(|slot| slot.n_asked).sum();
-        Point { x, sent: per_second(n_sent), answered: per_second(n_answered), is_short: n_asked > n_answered }
+        let n_arrivals: u32 = slots.iter().rev().skip(1).map(|slot| slot.n_arrivals).sum();
+        Point { x, sent: per_second(n_sent), answered: per_second(n_answered), is_short: n_arrivals > n_answered }
     }
 }
 
@@ -185,7 +185,7 @@ fn shortfall(run: &Run, until: Tick) -> &'static str {
     match goodput * 100 / settings.capacity_per_s as usize {
         90.. if !run.has_capacity() => strings::OVERLOADED,
         90.. => strings::AT_CAPACITY,
-        _ if goodput * 100 <= settings.asked_per_s as usize * 2 => strings::NO_ANSWERS,
+        _ if goodput * 100 <= settings.arrival_rate as usize * 2 => strings::NO_ANSWERS,
         _ => strings::FEWER_ANSWERS,
     }
 }
@@ -210,7 +210,7 @@ fn notes(run: &Run, axis: [i32; 2], y: i32) -> Vec<Note> {
 
     let before = [Tick::ZERO, run.healthy_until()];
     // At least 80 % of the requests.
-    let answers_most = goodput(run, before) * 10 >= settings.asked_per_s as usize * 8;
+    let answers_most = goodput(run, before) * 10 >= settings.arrival_rate as usize * 8;
     if run.sheds_when_healthy() && run.outcome.recovery == Recovery::StillDown {
         put(strings::FEWER_ANSWERS, before, News::Bad);
     } else if run.has_capacity() && answers_most {

@@ -91,8 +91,8 @@ impl Snapshot {
         let server = server_state(run, at);
         let breaker = breaker_at(run, at);
         let has_fallback = run.inputs.options.has_fallback(at);
-        let n_attempts = sum_last_second(run, at, |slot| slot.n_sent + slot.n_cut_off);
-        let n_retries = n_attempts - sum_last_second(run, at, |slot| slot.n_asked);
+        let n_attempts = sum_last_second(run, at, |slot| slot.n_sent + slot.n_short_circuited);
+        let n_retries = n_attempts - sum_last_second(run, at, |slot| slot.n_arrivals);
 
         if is_small(run.settings()) {
             let page = latest_result(run, at);
@@ -187,11 +187,12 @@ fn recorded_queue(run: &Run, at: Tick) -> Queue {
 
 fn usual_result(run: &Run, at: Tick, is_blocked: bool, has_fallback: bool) -> UserResult {
     let sum = |count: fn(&Slot) -> u32| sum_last_second(run, at, count);
-    if !is_blocked && sum(|slot| slot.n_answered) * 2 > sum(|slot| slot.n_asked) {
+    if !is_blocked && sum(|slot| slot.n_answered) * 2 > sum(|slot| slot.n_arrivals) {
         return UserResult::Answered;
     }
 
-    let most_fail_fast = is_blocked || sum(|slot| slot.n_refused + slot.n_cut_off) * 2 > sum(|slot| slot.n_sent);
+    let most_fail_fast =
+        is_blocked || sum(|slot| slot.n_refused + slot.n_short_circuited) * 2 > sum(|slot| slot.n_sent);
     if most_fail_fast {
         return if has_fallback { UserResult::Fallback } else { UserResult::FailedFast };
     }
@@ -212,7 +213,7 @@ fn has_given_up(run: &Run, at: Tick) -> bool {
 
 fn counted_queue(run: &Run, at: Tick) -> Queue {
     let Slot { n_waiting, n_alive, .. } = slot_at(run, at);
-    let unit = 10_u32.pow(run.settings().asked_per_s.ilog10());
+    let unit = 10_u32.pow(run.settings().arrival_rate.ilog10());
     let n_squares = n_waiting.div_ceil(unit) as usize;
     let mut squares = vec![Square::Expired; n_squares - n_alive.div_ceil(unit) as usize];
     squares.resize(n_squares, Square::Fresh);

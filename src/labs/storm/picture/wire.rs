@@ -47,7 +47,7 @@ pub fn wire(picture: &Picture, snapshot: &Snapshot, at: Tick) -> Html {
 /// Returns how far the requests have moved since they were last in their places.
 fn offset(settings: &Settings, at: Tick) -> i32 {
     let period =
-        if is_small(settings) { Tick::SECOND.0 / u64::from(settings.asked_per_s) } else { settings.end.0 / N_PASSING };
+        if is_small(settings) { Tick::SECOND.0 / u64::from(settings.arrival_rate) } else { settings.end.0 / N_PASSING };
     (at.0 % period * GAP as u64 / period) as i32
 }
 
@@ -72,7 +72,7 @@ fn rates(picture: &Picture, n_retries: u32) -> Html {
     let new_y = if n_retries > 0 { lower_y - font_size - 2 } else { lower_y };
     html! {
         <>
-            { text("pen", [x, new_y], font_size, strings::new_rate(picture.run.settings().asked_per_s)) }
+            { text("pen", [x, new_y], font_size, strings::new_rate(picture.run.settings().arrival_rate)) }
             { text("red", [x, lower_y], font_size, strings::retry_rate(n_retries)) }
         </>
     }

@@ -23,7 +23,7 @@ pub fn measures() -> Table<Settings, Run> {
         Condition::new(strings::goal_recovery(&max.text, max.value, recovery), is_met)
     });
     table.bound("refused_max", "0", whole, |_, run, max| {
-        let n = run.outcome.sum(|slot| slot.n_refused) + run.outcome.sum(|slot| slot.n_cut_off);
+        let n = run.outcome.sum(|slot| slot.n_refused) + run.outcome.sum(|slot| slot.n_short_circuited);
         Condition::new(strings::goal_refused(&max.text, n), max.admits(n))
     });
     table.bound("lasts_max", "5", seconds, |_, run, max| {
@@ -34,7 +34,7 @@ pub fn measures() -> Table<Settings, Run> {
     table.flag("healthy", "yes", |_, run| Condition::new(strings::GOAL_HEALTHY, is_healthy_without_incident(run)));
 
     table.bound("load_min", "280", whole, |settings, _, min| {
-        Condition::new(strings::goal_load(&min.text), min.admits(settings.asked_per_s))
+        Condition::new(strings::goal_load(&min.text), min.admits(settings.arrival_rate))
     });
     table.bound("tries_min", "4", whole, |settings, _, min| {
         Condition::new(strings::goal_tries(&min.text), min.admits(settings.n_tries))
@@ -43,8 +43,8 @@ pub fn measures() -> Table<Settings, Run> {
         Condition::new(strings::goal_capacity(&max.text), max.admits(settings.capacity_per_s))
     });
     table.bound("stopped_min", "10", seconds, |settings, _, min| {
-        let stops_and_resumes = settings.trouble == Incident::Stopped && settings.incident_end() < settings.end;
-        Condition::new(strings::goal_stopped(&min.text), stops_and_resumes && min.admits(settings.trouble_for))
+        let stops_and_resumes = settings.incident == Incident::Stopped && settings.incident_end() < settings.end;
+        Condition::new(strings::goal_stopped(&min.text), stops_and_resumes && min.admits(settings.incident_duration))
     });
     table
 }
@@ -56,7 +56,7 @@ fn total_outage(run: &Run) -> Tick {
 }
 
 fn is_healthy_without_incident(run: &Run) -> bool {
-    let settings = Settings { trouble_for: Tick::ZERO, ..*run.settings() };
+    let settings = Settings { incident_duration: Tick::ZERO, ..*run.settings() };
     let mut options = run.inputs.options.clone();
     options.earlier_outages.clear();
     // The first test spares the longest runs.

@@ -23,23 +23,26 @@ pub struct Mitigation {
 pub const MITIGATIONS: [Mitigation; 9] = [
     Mitigation { name: "No remedy", apply: |_| {} },
     Mitigation { name: "Load shedding: queue limit of 100", apply: |settings| settings.queue_max = Some(100) },
-    Mitigation { name: "Newest request first (LIFO)", apply: |settings| settings.order = QueueDiscipline::NewestFirst },
+    Mitigation {
+        name: "Newest request first (LIFO)",
+        apply: |settings| settings.queue_discipline = QueueDiscipline::Lifo,
+    },
     Mitigation { name: "Drop requests that have timed out", apply: |settings| settings.drops_expired = true },
     Mitigation { name: "Circuit breaker", apply: |settings| settings.breaker = Some(Breaker::Polly) },
     Mitigation { name: "No retries", apply: |settings| settings.n_tries = 1 },
     Mitigation { name: "Retry budget of 5 %", apply: |settings| settings.budget_percent = Some(5) },
     Mitigation { name: "Retry budget of 10 %", apply: |settings| settings.budget_percent = Some(10) },
-    Mitigation { name: "Back-off with jitter", apply: |settings| settings.pause = RetryBackoff::Jitter },
+    Mitigation { name: "Back-off with jitter", apply: |settings| settings.backoff = RetryBackoff::Jitter },
 ];
 
 impl Mitigation {
     /// Returns the configuration with only this mitigation enabled, and a run long enough to show its effect.
     pub fn apply_alone(&self, base: &StormConfig) -> StormConfig {
         let mut settings = Settings {
-            pause: RetryBackoff::None,
+            backoff: RetryBackoff::None,
             budget_percent: None,
             queue_max: None,
-            order: QueueDiscipline::OldestFirst,
+            queue_discipline: QueueDiscipline::Fifo,
             drops_expired: false,
             breaker: None,
             ..base.run

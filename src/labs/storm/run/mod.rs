@@ -27,7 +27,7 @@ thread_local! {
 
 /// Returns whether a run has so few requests that each one is drawn.
 pub fn is_small(settings: &Settings) -> bool {
-    settings.asked_per_s < 10
+    settings.arrival_rate < 10
 }
 
 /// The model's inputs for a configuration. The incident of the settings is the run's last outage.
@@ -47,11 +47,11 @@ impl Inputs {
         if config.presses.iter().any(|timed| timed.press.is_on_server()) {
             options.earlier_outages = outages(&settings, &config.presses);
             options.earlier_outages.retain(|outage| outage.span.start < settings.end);
-            settings.trouble_for = Tick::ZERO;
+            settings.incident_duration = Tick::ZERO;
             if let Some(Outage { incident, span, .. }) = options.earlier_outages.pop() {
-                settings.trouble = incident;
-                settings.trouble_at = span.start;
-                settings.trouble_for = span.end - span.start;
+                settings.incident = incident;
+                settings.incident_start = span.start;
+                settings.incident_duration = span.end - span.start;
             }
         }
         Inputs { settings, options }
@@ -117,7 +117,7 @@ fn breaker_states(settings: &Settings, events: &[Event]) -> Vec<(State, Range<Ti
     let mut state = State::Closed;
     let mut since = Tick::ZERO;
     for event in events {
-        let next = match event.what {
+        let next = match event.kind {
             EventKind::Opened => State::Open,
             EventKind::HalfOpen => State::HalfOpen,
             EventKind::Closed => State::Closed,
@@ -147,7 +147,7 @@ impl Run {
 
     /// Returns when the first outage begins.
     pub fn healthy_until(&self) -> Tick {
-        self.outages.first().map_or(self.settings().trouble_at, |outage| outage.span.start)
+        self.outages.first().map_or(self.settings().incident_start, |outage| outage.span.start)
     }
 
     /// Returns when goodput came back after the last outage.
@@ -175,13 +175,13 @@ impl Run {
         let until = self.healthy_until().0.saturating_sub(self.settings().timeout.0);
         let before = self.outcome.slots.iter().take((until / SLOT.0) as usize);
         let n_failed: u32 = before.clone().map(|slot| slot.n_failed).sum();
-        let n_asked: u32 = before.map(|slot| slot.n_asked).sum();
-        self.has_capacity() && n_failed > n_asked / 10 && !self.sheds_when_healthy()
+        let n_arrivals: u32 = before.map(|slot| slot.n_arrivals).sum();
+        self.has_capacity() && n_failed > n_arrivals / 10 && !self.sheds_when_healthy()
     }
 
     /// Returns whether the load without retries fits the capacity.
     pub fn has_capacity(&self) -> bool {
-        self.settings().asked_per_s <= self.settings().capacity_per_s
+        self.settings().arrival_rate <= self.settings().capacity_per_s
     }
 
     /// Returns whether the run's recovery is only a lull in timeouts that began before the incident.
@@ -192,7 +192,7 @@ impl Run {
     /// Returns the events, without a recovery by chance.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         let is_chance = self.recovers_by_chance();
-        self.outcome.events.iter().filter(move |event| !is_chance || event.what != EventKind::Recovered)
+        self.outcome.events.iter().filter(move |event| !is_chance || event.kind != EventKind::Recovered)
     }
 
     /// Builds the playback index. It has a stop for each event, and one every half second because the state changes
@@ -201,7 +201,7 @@ impl Run {
         const STOP: u64 = Tick::SECOND.0 / 2;
         let end = self.settings().end;
         let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
-        let events = self.events().map(|event| (event.at, log_line(event.what)));
+        let events = self.events().map(|event| (event.at, log_line(event.kind)));
         let fallback =
             self.inputs.options.fallback.iter().flat_map(|span| {
                 [(span.start, "the fallback is switched on"), (span.end, "the fallback is switched off")]
@@ -244,7 +244,7 @@ impl Timeline for RealTime {
 /// Words an event for the log. The model's wording is part of the fingerprint, and would claim goodput too early.
 fn log_line(event: EventKind) -> String {
     match event {
-        EventKind::TroubleOver => "the fault is over".to_owned(),
+        EventKind::IncidentOver => "the fault is over".to_owned(),
         EventKind::FirstFailure => "for the first time, a client gives up".to_owned(),
         EventKind::Recovered => "nearly all requests from now on succeed, at least on a retry".to_owned(),
         other => other.to_string(),

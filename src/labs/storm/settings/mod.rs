@@ -43,7 +43,7 @@ pub enum BreakerChoice {
 
 /// Rules that suit a small run. The libraries' defaults need far more calls, or stay open for a minute.
 const SIMPLE_RULES: Defaults =
-    Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: Tick::from_secs(5), n_trials: 1 };
+    Defaults { window: Window::Consecutive, failed_percent: 100, n_min: 5, open_for: Tick::from_secs(5), n_trials: 1 };
 
 /// Backoff strategies with their names in the query string.
 const BACKOFFS: Choices<RetryBackoff> =
@@ -70,7 +70,7 @@ pub const QUEUES: Choices<Option<u32>> = &[
     ("1", Some(1)),
 ];
 pub const DISCIPLINES: Choices<QueueDiscipline> =
-    &[("oldest", QueueDiscipline::OldestFirst), ("newest", QueueDiscipline::NewestFirst)];
+    &[("oldest", QueueDiscipline::Fifo), ("newest", QueueDiscipline::Lifo)];
 const BREAKERS: Choices<BreakerChoice> = &[
     ("off", BreakerChoice::Off),
     ("simple", BreakerChoice::Simple),
@@ -170,8 +170,8 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
         SentencePart::Input(NumberInput {
             key: "load",
             range: [1, PER_S_MAX],
-            get: |config| config.run.asked_per_s,
-            set: |config, load| config.run.asked_per_s = load,
+            get: |config| config.run.arrival_rate,
+            set: |config, load| config.run.arrival_rate = load,
         }),
         SentencePart::Noun(" request a second reaches ", " requests a second reach "),
         SentencePart::Input(NumberInput {
@@ -223,7 +223,7 @@ impl Config for StormConfig {
         row(
             "load",
             strings::LOAD,
-            &IntegerSetting { lens: lens!(run.asked_per_s), min: 1, max: PER_S_MAX, stops: LOADS },
+            &IntegerSetting { lens: lens!(run.arrival_rate), min: 1, max: PER_S_MAX, stops: LOADS },
         ),
         row("random", strings::RANDOM, &BoolSetting { lens: lens!(run.is_random), is_inverted: false })
             .advanced("callers"),
@@ -236,7 +236,7 @@ impl Config for StormConfig {
         row(
             "pause",
             strings::BACKOFF,
-            &ChoiceSetting { lens: lens!(run.pause), choices: BACKOFFS, name: strings::backoff },
+            &ChoiceSetting { lens: lens!(run.backoff), choices: BACKOFFS, name: strings::backoff },
         ),
         row(
             "budget",
@@ -252,7 +252,7 @@ impl Config for StormConfig {
         row(
             "order",
             strings::DISCIPLINE,
-            &ChoiceSetting { lens: lens!(run.order), choices: DISCIPLINES, name: strings::discipline },
+            &ChoiceSetting { lens: lens!(run.queue_discipline), choices: DISCIPLINES, name: strings::discipline },
         ),
         row("forget", strings::DROP_EXPIRED, &BoolSetting { lens: lens!(run.drops_expired), is_inverted: false }),
         row("breaker", strings::BREAKER, &ChoiceSetting { lens: BREAKER, choices: BREAKERS, name: strings::breaker }),
@@ -278,17 +278,17 @@ impl Config for StormConfig {
         row(
             "trouble",
             strings::INCIDENT,
-            &ChoiceSetting { lens: lens!(run.trouble), choices: INCIDENTS, name: strings::incident },
+            &ChoiceSetting { lens: lens!(run.incident), choices: INCIDENTS, name: strings::incident },
         ),
         row(
             "for",
             strings::DURATION,
-            &Seconds { lens: lens!(run.trouble_for), min: Tick::ZERO, max_s: 60, is_typed: false },
+            &Seconds { lens: lens!(run.incident_duration), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
         row(
             "from",
             strings::START,
-            &Seconds { lens: lens!(run.trouble_at), min: Tick::ZERO, max_s: 60, is_typed: false },
+            &Seconds { lens: lens!(run.incident_start), min: Tick::ZERO, max_s: 60, is_typed: false },
         )
         .advanced("trouble-settings"),
         row(

@@ -77,7 +77,7 @@ impl PressableConfig for StormConfig {
 /// Returns the outages that the presses and the incident of the settings make together, in order.
 pub fn outages(settings: &Settings, presses: &[TimedPress]) -> Vec<Outage> {
     let mut changes: Vec<Tick> = presses.iter().map(|timed| timed.at).collect();
-    for at in [settings.trouble_at, settings.incident_end(), NEVER] {
+    for at in [settings.incident_start, settings.incident_end(), NEVER] {
         changes.insert(changes.partition_point(|other| *other <= at), at);
     }
     changes.dedup();
@@ -95,8 +95,8 @@ pub fn outages(settings: &Settings, presses: &[TimedPress]) -> Vec<Outage> {
 fn incident_at(settings: &Settings, presses: &[TimedPress], at: Tick) -> Option<Incident> {
     match presses.iter().rfind(|timed| timed.at <= at && timed.press.is_on_server()) {
         Some(latest) if latest.press == Press::Stall => Some(Incident::Stopped),
-        Some(resume) if resume.at >= settings.trouble_at => None,
-        _ => (settings.trouble_at..settings.incident_end()).contains(&at).then_some(settings.trouble),
+        Some(resume) if resume.at >= settings.incident_start => None,
+        _ => (settings.incident_start..settings.incident_end()).contains(&at).then_some(settings.incident),
     }
 }
 

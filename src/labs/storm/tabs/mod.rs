@@ -111,7 +111,7 @@ fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -
     let inputs = Inputs::new(base);
     // Without an end of the outage, there is no time to recover.
     let can_compare = !inputs.stays_stalled();
-    let lacks_outage = !can_compare || inputs.settings.trouble_for == Tick::ZERO;
+    let lacks_outage = !can_compare || inputs.settings.incident_duration == Tick::ZERO;
     let job = use_job_if(*is_open && can_compare, base.clone(), || Some(TrialsJob::new(base)));
     let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
 

@@ -9,7 +9,7 @@ use crate::ui::format::format_thousands;
 
 /// Explains how retries multiply the load, and compares the load with and without them to the capacity.
 pub fn theory(settings: &Settings) -> Html {
-    let load = f64::from(settings.asked_per_s);
+    let load = f64::from(settings.arrival_rate);
     let capacity = f64::from(settings.capacity_per_s);
     let in_storm = load_in_storm(settings);
 

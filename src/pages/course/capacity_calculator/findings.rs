@@ -102,7 +102,7 @@ fn capacity(assessment: &Assessment) -> Finding {
     let severity = if risk.is_some() { Severity::AtRisk } else { Severity::Fine };
     let headline = risk.unwrap_or("The servers keep up with the load.").to_owned();
 
-    let work_us = fleet.service.work.0 as f64;
+    let work_us = fleet.service.service_time.0 as f64;
     let capacity_per_second = f64::from(fleet.pooled().servers) * 1e6 / work_us;
     let mut explanation = format!(
         "Utilisation is {}, and the capacity is {} requests a second.",

@@ -15,7 +15,7 @@ use crate::ui::widgets::select;
 pub const EXAMPLE: Fleet = Fleet::new(Service {
     load: 300,
     servers: 8,
-    work: Tick::from_millis(40),
+    service_time: Tick::from_millis(40),
     timeout: Tick::from_millis(300),
     tries: 3,
     hits_percent: 90,
@@ -79,8 +79,8 @@ const FIELDS: [Field; 9] = [
         then: " ms on average. Clients time out after ",
         quantity: Quantity::Duration,
         range: [100, 10_000_000],
-        get: |fleet| fleet.service.work.0 as u32,
-        set: |fleet, us| fleet.service.work = Tick(us.into()),
+        get: |fleet| fleet.service.service_time.0 as u32,
+        set: |fleet, us| fleet.service.service_time = Tick(us.into()),
     },
     Field {
         key: "timeout",

@@ -25,10 +25,12 @@ fn link(text: &str, lab: &'static str, query: String) -> LabLink {
 
 /// Returns the keys that all queueing labs share, if the labs can simulate the service.
 fn common_query(service: &Service) -> Option<String> {
-    let Service { load, servers, work, timeout, .. } = *service;
-    let fits =
-        load <= LOAD_RANGE[1] && servers <= SERVERS_MAX && work >= Tick::MILLISECOND && TIMEOUTS.contains(&timeout);
-    fits.then(|| format!("load={load}&servers={servers}&work={}&timeout={}", work.compact(), timeout.compact()))
+    let Service { load, servers, service_time, timeout, .. } = *service;
+    let fits = load <= LOAD_RANGE[1]
+        && servers <= SERVERS_MAX
+        && service_time >= Tick::MILLISECOND
+        && TIMEOUTS.contains(&timeout);
+    fits.then(|| format!("load={load}&servers={servers}&work={}&timeout={}", service_time.compact(), timeout.compact()))
 }
 
 /// Links to the queueing lab with one shared queue, which grows under overload whatever the policy.
@@ -78,7 +80,7 @@ fn outage(fleet: &Fleet, is_mitigated: bool) -> Option<LabLink> {
 
     let run = service.outage(is_mitigated);
     let mut query =
-        format!("{common}&tries={}&from={}&run={}", run.n_tries, run.trouble_at.compact(), run.end.compact());
+        format!("{common}&tries={}&from={}&run={}", run.n_tries, run.incident_start.compact(), run.end.compact());
     let Some(queue) = run.queue_max else { return Some(link("Watch the outage", "storm", query)) };
 
     if service.tries > 1 {

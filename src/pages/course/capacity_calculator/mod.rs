@@ -115,8 +115,8 @@ fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html
     let n_total = recommended.div_ceil(servers_per_cup);
 
     let row_height = ROWS_HEIGHT / n_total.div_ceil(CUPS_PER_ROW);
-    let busy_percent = fleet.pooled().busy_percent().min(100) as u32;
-    let cups = (0..n_total).map(|at| cup(at, at < n_existing, row_height, busy_percent));
+    let fill_percent = fleet.pooled().utilisation_percent().min(100) as u32;
+    let cups = (0..n_total).map(|at| cup(at, at < n_existing, row_height, fill_percent));
 
     let mut caption = format!("Utilisation of {}: {}.", servers_text(servers), utilisation_percent(fleet));
     if n_total > n_existing {
@@ -145,11 +145,11 @@ fn utilisation_view(fleet: &Fleet, recommended: u32, severity: Severity) -> Html
     }
 }
 
-fn cup(index: u32, exists: bool, row_height: u32, busy_percent: u32) -> Html {
+fn cup(index: u32, exists: bool, row_height: u32, fill_percent: u32) -> Html {
     let x = index % CUPS_PER_ROW * CUP_PITCH;
     let y = index / CUPS_PER_ROW * row_height + TOP_MARGIN;
     let height = row_height - ROW_GAP;
-    let level = height * busy_percent / 100;
+    let level = height * fill_percent / 100;
 
     html! {
         <g key={index}>

@@ -38,7 +38,7 @@ fn query_round_trips_and_reports_invalid_values() {
     let (fleet, warnings) =
         from_query("load=1,200&work=12.5ms&hits=120&timeout=12,5&workers=8&objective=99.95&balancing=round-robin");
     let service = fleet.service;
-    assert_eq!((service.load, service.work, service.hits_percent), (1_200, Tick(12_500), 90));
+    assert_eq!((service.load, service.service_time, service.hits_percent), (1_200, Tick(12_500), 90));
     assert_eq!((service.timeout, fleet.workers, fleet.allowed_ppm), (EXAMPLE.service.timeout, 8, 500));
     assert_eq!(warnings.len(), 2, "{warnings:?}");
     assert_eq!(from_query(&to_query(&fleet)), (fleet, Vec::new()));

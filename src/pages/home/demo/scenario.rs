@@ -113,14 +113,14 @@ impl DemoRun {
     fn from_trace(scenario: DemoSettings, trace: &Trace<Leaderless>) -> DemoRun {
         let mut hops: Vec<Hop> = Vec::new();
         let mut stored: Vec<Vec<(Tick, i64)>> = vec![Vec::new(); SERVERS.into()];
-        for (journey, payload) in trace.journeys.iter().zip(&trace.parcels) {
-            let Some(hop) = to_hop(journey, payload) else { continue };
+        for (record, payload) in trace.messages.iter().zip(&trace.payloads) {
+            let Some(hop) = to_hop(record, payload) else { continue };
             if let MessageKind::Write(value) = hop.kind
                 && !hop.is_lost
             {
                 stored[usize::from(hop.server)].push((hop.arrives, value));
             }
-            if journey.sent >= BEGIN {
+            if record.sent >= BEGIN {
                 hops.push(hop);
             }
         }
@@ -172,8 +172,8 @@ impl DemoRun {
 }
 
 /// Converts a message between a coordinator and a server, if it is of a kind that the demo shows.
-fn to_hop(journey: &MessageRecord, payload: &Payload<Message>) -> Option<Hop> {
-    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (journey.from, journey.to) else { return None };
+fn to_hop(record: &MessageRecord, payload: &Payload<Message>) -> Option<Hop> {
+    let (Endpoint::Replica(from), Endpoint::Replica(to)) = (record.from, record.to) else { return None };
     let kind = match payload {
         Payload::Peer(Message::Store { versions, .. }) => MessageKind::Write(number(versions)),
         Payload::Peer(Message::Stored { .. }) => MessageKind::Ack,
@@ -187,9 +187,9 @@ fn to_hop(journey: &MessageRecord, payload: &Payload<Message>) -> Option<Hop> {
         client: if coordinator == COORDINATORS[0] { Client::Ana } else { Client::Ben },
         server,
         kind,
-        sent: since(journey.sent),
-        arrives: since(journey.due),
-        is_lost: matches!(journey.fate, DeliveryStatus::Cut | DeliveryStatus::Lost),
+        sent: since(record.sent),
+        arrives: since(record.due),
+        is_lost: matches!(record.status, DeliveryStatus::Partitioned | DeliveryStatus::Lost),
     })
 }
 

@@ -67,7 +67,7 @@ impl OpenedRun {
             let holdings = |replica| run.stored_at(replica, at).iter().cloned().map(Into::into).collect();
             (0..run.n_replicas()).map(holdings).collect()
         };
-        RecordedCluster::new(self.trace_index.clone(), Rc::new(holdings_at), &self.run.wrong)
+        RecordedCluster::new(self.trace_index.clone(), Rc::new(holdings_at), &self.run.violating_ops)
     }
 }
 

@@ -103,7 +103,7 @@ fn written_at(recording: &dyn Recording, line: &str, at: Tick) -> Option<Tick> {
     let number = value.parse().ok();
     let operations = recording.operations();
     let invoked = &operations[..operations.partition_point(|operation| operation.invoked <= at)];
-    let is_match = |operation: &&Operation| match &operation.action {
+    let is_match = |operation: &&Operation| match &operation.command {
         _ if operation.key.as_str() != key => false,
         Command::Write(Value::Number(written)) => Some(*written) == number,
         Command::Write(written) => written.to_string() == value,

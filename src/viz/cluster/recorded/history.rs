@@ -38,7 +38,7 @@ impl RecordedCluster {
         let returned = operation.returned?;
         let is_answered = operation.outcome.is_answer();
         let has_anomaly = is_answered && self.anomalies.iter().any(|anomaly| anomaly.op == operation.id);
-        let is_plain_write = matches!(operation.action, Command::Write(_) | Command::Add(_) | Command::Increment(_));
+        let is_plain_write = matches!(operation.command, Command::Write(_) | Command::Add(_) | Command::Increment(_));
         let status = if !is_answered {
             OpStatus::Failed
         } else if has_anomaly && !is_plain_write {
@@ -49,7 +49,7 @@ impl RecordedCluster {
 
         Some(ClientResult {
             row: row(operation.client),
-            is_read: !operation.action.is_write(),
+            is_read: !operation.command.is_write(),
             invoked: operation.invoked,
             returned,
             status,
@@ -71,8 +71,9 @@ impl RecordedCluster {
 
     /// Returns the run's faults and repairs.
     pub fn actions(&self) -> Vec<UserAction> {
-        let faults = self.index.steps_until(self.index.end()).filter(|(_, step)| !matches!(step.deed, Action::Ask(_)));
-        faults.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.deed.clone()) }).collect()
+        let faults =
+            self.index.steps_until(self.index.end()).filter(|(_, step)| !matches!(step.action, Action::Request(_)));
+        faults.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.action.clone()) }).collect()
     }
 
     /// Returns a sentence about the latest event, unless an anomaly or a failure is still the subject. The sentence may
@@ -88,7 +89,7 @@ impl RecordedCluster {
 
     /// Returns whether an event is a message that no client waits for, and that ends the run or moves no value.
     fn is_housekeeping(&self, event: &Event, instant: &Instant) -> bool {
-        let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.what else { return false };
+        let (EventKind::Sent(message) | EventKind::Delivered(message)) = event.kind else { return false };
         let symbol = Narrated::of(self.index.recording()).map(|narrated| narrated.trace.symbol(message));
         let is_routine = matches!(symbol, Some(Symbol::Glyph(MessageGlyph::Ack | MessageGlyph::Heartbeat)));
         let is_idle = !instant.results().is_empty()
@@ -99,7 +100,7 @@ impl RecordedCluster {
 
     fn describe(&self, event: &Event, instant: &Instant) -> String {
         let recording = self.index.recording();
-        let returned = match event.what {
+        let returned = match event.kind {
             EventKind::Returned(op) => recording.operations().get(op.0 as usize),
             _ => None,
         };
@@ -115,14 +116,14 @@ impl RecordedCluster {
 
     /// If `event` sent a message that has arrived by `at`, returns the latest one that the picture still shows moving.
     fn message_that_outlasts(&self, event: &Event, at: Tick) -> Option<MessageId> {
-        let EventKind::Sent(sent) = event.what else { return None };
+        let EventKind::Sent(sent) = event.kind else { return None };
         let recording = self.index.recording();
-        let record = recording.journey(sent);
-        let has_arrived = record.fate == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= at);
+        let record = recording.message_record(sent);
+        let has_arrived = record.status == DeliveryStatus::Delivered && record.ended.is_some_and(|ended| ended <= at);
         if !has_arrived {
             return None;
         }
-        self.index.in_flight(at).into_iter().rfind(|message| !recording.journey(*message).was_held)
+        self.index.in_flight(at).into_iter().rfind(|message| !recording.message_record(*message).was_held)
     }
 
     /// Like [`Self::caption`], but tells only of requests, results, faults and new leaders.
@@ -131,7 +132,7 @@ impl RecordedCluster {
         let so_far = &events[..events.partition_point(|event| event.at <= instant.at)];
         let is_milestone = |event: &&Event| {
             matches!(
-                event.what,
+                event.kind,
                 EventKind::Invoked(_) | EventKind::Returned(_) | EventKind::Step(_) | EventKind::Leads { .. }
             )
         };
@@ -157,7 +158,7 @@ impl RecordedCluster {
     }
 
     fn is_anomalous_read(&self, operation: &Operation) -> bool {
-        !operation.action.is_write()
+        !operation.command.is_write()
             && operation.outcome.is_answer()
             && self.anomalies.iter().any(|anomaly| anomaly.op == operation.id)
     }
@@ -171,9 +172,9 @@ impl RecordedCluster {
 
     /// Names an acknowledged addition that a read of a set lacks.
     fn missing_item(&self, read: &Operation) -> Option<String> {
-        let anomaly = self.anomalies.iter().find(|anomaly| anomaly.op == read.id && read.action == Command::Read)?;
+        let anomaly = self.anomalies.iter().find(|anomaly| anomaly.op == read.id && read.command == Command::Read)?;
         let add = self.index.recording().operations().get(anomaly.witness?.0 as usize)?;
-        let Command::Add(item) = &add.action else { return None };
+        let Command::Add(item) = &add.command else { return None };
         Some(format!(" It lacks the {item} that {} added.", participant_name(Participant::Client(add.client))))
     }
 
@@ -192,7 +193,7 @@ fn numbers(operation: &Operation) -> [Option<i64>; 2] {
         _ => None,
     };
     let seen = |nth: usize| operation.outcome.seen().get(nth).and_then(|seen| small(&seen.value));
-    match &operation.action {
+    match &operation.command {
         Command::Write(value) => [small(value), None],
         Command::Read => [seen(0), seen(1).filter(|second| Some(*second) != seen(0))],
         _ => [None; 2],

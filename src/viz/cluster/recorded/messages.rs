@@ -43,7 +43,8 @@ pub fn render(
     for slot in 0..n_slots {
         let Some(id) = cluster.index.message_in_slot(slot, at) else { continue };
         // A message stays on its way, even if a later request has rearranged the links.
-        let when_sent = panel.layouts.at(cluster.index.recording().journey(id).sent).map_or(layout, |layout| layout);
+        let when_sent =
+            panel.layouts.at(cluster.index.recording().message_record(id).sent).map_or(layout, |layout| layout);
         let Some(flight) = flight(cluster, when_sent, state, id, at) else { continue };
         // A message keeps its slot, so it never changes from one form to the other on its way.
         if n_slots > CROWDED_FROM && slot >= N_CARDS_IN_CROWD && !flight.is_lost && !flight.is_held {
@@ -78,7 +79,7 @@ fn flight<'a>(
     id: MessageId,
     at: Tick,
 ) -> Option<Flight<'a>> {
-    let record = cluster.index.recording().journey(id);
+    let record = cluster.index.recording().message_record(id);
     let (link, is_reversed) = layout.find_link(to_participant(record.from), to_participant(record.to))?;
     let lost_at = lost_from(record).filter(|lost| *lost <= at);
     let is_link_held = state.is_held(record.from, record.to);
@@ -145,7 +146,7 @@ fn classify(cluster: &RecordedCluster, id: MessageId, label: &str) -> (Symbol, b
     }
 
     let original = label.trim_end_matches(COPY);
-    let is_for_client = matches!(recording.journey(id).to, Endpoint::Client(_));
+    let is_for_client = matches!(recording.message_record(id).to, Endpoint::Client(_));
     (label_symbols::symbol(original, is_for_client, cluster.styles), label.ends_with(COPY))
 }
 

@@ -51,14 +51,14 @@ pub fn utterance(
 }
 
 fn is_answered_read(operation: &Operation) -> bool {
-    operation.action == Command::Read && operation.outcome.is_answer()
+    operation.command == Command::Read && operation.outcome.is_answer()
 }
 
 /// Returns the bubble of an operation that has returned. `lost` is its client's lost write to the same key.
 fn result_utterance(cluster: &RecordedCluster, operation: &Operation, lost: Option<String>, at: Tick) -> Utterance {
     let is_answer = operation.outcome.is_answer();
     let has_read = is_answered_read(operation);
-    let can_be_wrong = is_answer && matches!(operation.action, Command::Read | Command::Withdraw(_));
+    let can_be_wrong = is_answer && matches!(operation.command, Command::Read | Command::Withdraw(_));
     let anomaly =
         cluster.anomalies.iter().find(|anomaly| can_be_wrong && anomaly.op == operation.id && anomaly.at <= at);
     let siblings = if has_read { siblings(cluster, operation) } else { Vec::new() };
@@ -103,7 +103,7 @@ fn siblings(cluster: &RecordedCluster, read: &Operation) -> Vec<String> {
 /// Names the server that answered a request, if the client had asked another.
 fn forwarding(cluster: &RecordedCluster, operation: &Operation) -> Option<String> {
     let recording = cluster.index.recording();
-    let records = recording.journeys();
+    let records = recording.messages();
     let sent = &records[..records.partition_point(|record| Some(record.sent) <= operation.returned)];
     let response = sent.iter().rfind(|record| record.to == Endpoint::Client(operation.client))?;
     let is_forwarded = response.ended == operation.returned && response.from != Endpoint::Replica(operation.replica);
@@ -118,9 +118,9 @@ fn note(cluster: &RecordedCluster, operation: &Operation, anomaly: Option<&Anoma
         return Some(format!("{n_answers} of {n_needed} replies"));
     }
     let witness = cluster.index.recording().operations().get(anomaly?.witness?.0 as usize)?;
-    match &witness.action {
+    match &witness.command {
         Command::Read if witness.key != operation.key => Some(format!("after {}={}", witness.key, witness.outcome)),
-        _ if witness.key != operation.key || operation.action != Command::Read => None,
+        _ if witness.key != operation.key || operation.command != Command::Read => None,
         Command::Write(value) => Some(format!("should be {value}")),
         Command::Add(item) => Some(format!("no {item}")),
         Command::Read if witness.client == operation.client => Some(format!("after seeing {}", witness.outcome)),
@@ -135,7 +135,10 @@ fn has_timed_out(cluster: &RecordedCluster, operation: &Operation) -> bool {
     operation.outcome == Outcome::TimedOut || is_timed_out_read(cluster.index.recording(), operation)
 }
 
-fn request(cluster: &RecordedCluster, Operation { action, key, .. }: &Operation) -> (&'static str, Option<String>) {
+fn request(
+    cluster: &RecordedCluster,
+    Operation { command: action, key, .. }: &Operation,
+) -> (&'static str, Option<String>) {
     match action {
         Command::Read => {
             ("Read", Some(key.to_string()).filter(|key| !cluster.without_only_key(&format!("{key}=")).is_empty()))
@@ -148,8 +151,8 @@ fn request(cluster: &RecordedCluster, Operation { action, key, .. }: &Operation)
 }
 
 fn response(cluster: &RecordedCluster, operation: &Operation) -> (&'static str, Option<String>) {
-    let Operation { action, key, outcome, .. } = operation;
-    match (action, outcome) {
+    let Operation { command, key, outcome, .. } = operation;
+    match (command, outcome) {
         (Command::Read, Outcome::Done(seen)) if seen.is_empty() => ("Got nothing", None),
         (Command::Read, Outcome::Done(_)) => {
             ("Got", Some(cluster.without_only_key(&format!("{key}={outcome}")).to_owned()))
@@ -177,7 +180,7 @@ fn lost_write(
     let operations = cluster.index.recording().operations();
     let is_overwritten = |write: &Operation| {
         let later = operations.iter().skip(write.id.0 as usize + 1).take_while(|later| later.invoked <= at);
-        later.filter(|later| later.action.is_write()).any(|later| (later.client, later.key) == (client, write.key))
+        later.filter(|later| later.command.is_write()).any(|later| (later.client, later.key) == (client, write.key))
     };
     let running = || holdings.iter().zip(&state.replicas).filter(|(_, replica)| replica.is_up);
     let visible = cluster.anomalies.iter().filter(|anomaly| anomaly.at <= at);
@@ -185,7 +188,7 @@ fn lost_write(
         .filter_map(|anomaly| operations.get(anomaly.op.0 as usize))
         // A refused write is a violation too, but its client knows that nothing was stored.
         .filter(|write| write.client == client && write.outcome.is_answer() && !is_overwritten(write))
-        .filter_map(|write| match &write.action {
+        .filter_map(|write| match &write.command {
             Command::Write(value) => Some(format!("{}={value}", write.key)),
             _ => None,
         })

@@ -18,7 +18,7 @@ fn main() {
     let setup = Setup {
         n_clients: 3,
         network: NetworkSetup { latency, ..NetworkSetup::default() },
-        patience: Tick::from_millis(100),
+        client_timeout: Tick::from_millis(100),
         settle: Tick::from_millis(10),
         steps: parse_steps(STEPS).0,
         ..Setup::default()

@@ -3,7 +3,7 @@
 //! A request that times out counts against the SLO, so a fleet is large enough when its timeouts fit the error budget.
 
 use super::waiting::{self, Waiting};
-use super::{BUDGET_PERCENT, SERVERS_MAX, Service, UTILISATION_MAX, UTILISATION_TARGET, down_for};
+use super::{BUDGET_PERCENT, SERVERS_MAX, Service, UTILISATION_MAX, UTILISATION_TARGET, recovery_time};
 use crate::job;
 use crate::maths::queueing::ClosedForm;
 use crate::maths::storm;
@@ -86,7 +86,7 @@ impl ResponseTimes {
 
     /// Returns the share of requests that take longer than `time`, in parts per million, rounded up.
     pub fn slower_ppm(&self, time: Tick) -> u32 {
-        ceil_ppm(self.distribution.slower(time).unwrap_or(1.0))
+        ceil_ppm(self.distribution.tail_probability(time).unwrap_or(1.0))
     }
 }
 
@@ -129,10 +129,10 @@ impl Fleet {
 
     /// Returns the response times at `load` requests a second, which must be below the capacity.
     fn response_times_at(&self, load: f64) -> ResponseTimes {
-        let Service { servers, work, .. } = self.service;
+        let Service { servers, service_time, .. } = self.service;
         let n = f64::from(servers);
         let c = f64::from(self.workers);
-        let offered = load * work.0 as f64 / 1e6;
+        let offered = load * service_time.0 as f64 / 1e6;
         let can_simulate = self.workers <= SIMULATED_WORKERS_MAX && offered <= SIMULATED_UTILISATION_MAX * n * c;
         let (waiting, method) = match if servers == 1 { Balancing::SharedQueue } else { self.balancing } {
             Balancing::SharedQueue => (waiting::round_robin(1, n * c, offered), Method::Formula),
@@ -143,14 +143,14 @@ impl Fleet {
             }
             Balancing::LeastConnections => (waiting::round_robin(servers, c, offered), Method::UpperBound),
         };
-        let distribution = ClosedForm::with_exponential_wait(load, work, waiting.probability, waiting.rate);
+        let distribution = ClosedForm::with_exponential_wait(load, service_time, waiting.probability, waiting.rate);
         ResponseTimes { distribution, waiting, method }
     }
 
     /// Returns the share of requests whose service time alone exceeds the timeout, in parts per million, rounded up.
     /// No number of servers has fewer timeouts.
     pub fn unavoidable_timeouts_ppm(&self) -> u32 {
-        ceil_ppm(libm::exp(-(self.service.timeout.0 as f64) / self.service.work.0 as f64))
+        ceil_ppm(libm::exp(-(self.service.timeout.0 as f64) / self.service.service_time.0 as f64))
     }
 
     /// Returns whether the timeouts fit the error budget.
@@ -192,7 +192,7 @@ impl Fleet {
     /// Returns the load, in requests a second, above which utilisation exceeds 85 % or the SLO is missed. Returns `None`
     /// if that is already so.
     pub fn load_max(&self) -> Option<f64> {
-        let capacity = f64::from(self.pooled().servers) * 1e6 / self.service.work.0 as f64;
+        let capacity = f64::from(self.pooled().servers) * 1e6 / self.service.service_time.0 as f64;
         let mut low = f64::from(self.service.load);
         let mut high = capacity * UTILISATION_MAX as f64 / 100.0;
         if !self.has_headroom() || !self.meets_slo() {
@@ -210,14 +210,14 @@ impl Fleet {
 
     /// Returns whether utilisation is at most 85 %.
     pub fn has_headroom(&self) -> bool {
-        self.pooled().busy_percent() <= UTILISATION_MAX
+        self.pooled().utilisation_percent() <= UTILISATION_MAX
     }
 
     /// Returns the recommended limit on waiting requests, for all servers together. A full queue drains within half the
     /// timeout. The limit is the round number of [`Service::queue`], unless that would reject too much normal traffic.
     pub fn queue_limit(&self) -> u32 {
         let pooled = self.pooled();
-        let drained = u64::from(pooled.servers) * pooled.timeout.0 / pooled.work.0 / 2;
+        let drained = u64::from(pooled.servers) * pooled.timeout.0 / pooled.service_time.0 / 2;
         let round = pooled.queue();
         let longest = u32::try_from(drained.max(1)).unwrap_or(u32::MAX);
         // Simulated outages can be replayed in the retry storm lab, which offers only the round numbers.
@@ -245,8 +245,9 @@ impl Fleet {
         let is_small = pooled.servers <= SERVERS_MAX
             && pooled.load <= SIMULATED_LOAD_MAX
             && pooled.timeout <= SIMULATED_TIMEOUT_MAX
-            && pooled.work >= Tick::MILLISECOND;
-        let is_precise = pooled.capacity() * pooled.work.0 * 100 >= 98 * u64::from(pooled.servers) * Tick::SECOND.0
+            && pooled.service_time >= Tick::MILLISECOND;
+        let is_precise = pooled.capacity() * pooled.service_time.0 * 100
+            >= 98 * u64::from(pooled.servers) * Tick::SECOND.0
             && pooled.capacity() > u64::from(pooled.load);
         if is_small && is_precise { Method::Simulation } else { Method::Formula }
     }
@@ -259,7 +260,7 @@ impl Fleet {
         }
         let run =
             Settings { queue_max: is_mitigated.then(|| self.queue_limit()), ..self.pooled().outage(is_mitigated) };
-        match down_for(job::run(ServiceJob::new(&run)).recovery) {
+        match recovery_time(job::run(ServiceJob::new(&run)).recovery) {
             Some(time) => OutageResult::Recovers(time),
             None if storm::closed_form(&run) == Some(storm::ClosedForm::Never) => OutageResult::Never,
             None => OutageResult::StillDown(run.end - run.incident_end()),
@@ -274,19 +275,19 @@ impl Fleet {
         let server_us_per_second = f64::from(pooled.servers) * 1e6;
         let utilisation = pooled.work_per_second() as f64 / server_us_per_second;
         let settings = Settings {
-            asked_per_s: ((utilisation * f64::from(CAPACITY)) as u32).max(1),
+            arrival_rate: ((utilisation * f64::from(CAPACITY)) as u32).max(1),
             capacity_per_s: CAPACITY,
             timeout: pooled.timeout,
             n_tries: pooled.tries,
             budget_percent: is_mitigated.then_some(BUDGET_PERCENT),
-            trouble_for: super::OUTAGE_DURATION,
+            incident_duration: super::OUTAGE_DURATION,
             ..Settings::DEFAULT
         };
 
         if !is_mitigated {
             return match storm::closed_form(&settings) {
                 Some(storm::ClosedForm::Harmless) => OutageResult::Recovers(Tick::ZERO),
-                Some(storm::ClosedForm::Back(time)) => OutageResult::Recovers(time),
+                Some(storm::ClosedForm::Recovers(time)) => OutageResult::Recovers(time),
                 Some(storm::ClosedForm::Never) => OutageResult::Never,
                 // With these settings, the formula fails to apply only under permanent overload.
                 None => OutageResult::Never,
@@ -295,7 +296,7 @@ impl Fleet {
 
         // A full queue leaves half the timeout for the work. It drains if that goodput exceeds the load, or if the
         // capacity exceeds the load with every permitted retry. Work times are taken to be exponential.
-        let share_in_time = 1.0 - libm::exp(-(pooled.timeout.0 as f64) / (2.0 * pooled.work.0 as f64));
+        let share_in_time = 1.0 - libm::exp(-(pooled.timeout.0 as f64) / (2.0 * pooled.service_time.0 as f64));
         let drains = share_in_time > utilisation || storm::load_in_storm(&settings) < f64::from(CAPACITY);
         if drains && self.unavoidable_timeouts_ppm() < DOWN_PPM {
             OutageResult::Recovers(Tick::ZERO)

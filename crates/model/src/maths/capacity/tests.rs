@@ -20,7 +20,7 @@ use crate::retry_storm::ServiceJob;
 const EXAMPLE: Service = Service {
     load: 300,
     servers: 16,
-    work: Tick(40_000),
+    service_time: Tick(40_000),
     timeout: Tick(300_000),
     tries: 3,
     hits_percent: 90,
@@ -44,13 +44,13 @@ impl Service {
 
 #[test]
 fn recommended_size_gives_75_percent_utilisation() {
-    assert_eq!((EXAMPLE.busy_percent(), EXAMPLE.servers_min(), EXAMPLE.servers_recommended()), (75, 13, 16));
+    assert_eq!((EXAMPLE.utilisation_percent(), EXAMPLE.servers_min(), EXAMPLE.servers_recommended()), (75, 13, 16));
     assert_eq!(
         (EXAMPLE.capacity(), EXAMPLE.load_max(), EXAMPLE.misses(), EXAMPLE.alert_threshold()),
         (400, 340, 30, 15_552)
     );
     let small = Service { servers: 8, ..EXAMPLE };
-    assert_eq!((small.is_stable(), small.busy_percent(), small.p99()), (false, 150, None));
+    assert_eq!((small.is_stable(), small.utilisation_percent(), small.p99()), (false, 150, None));
     assert_eq!(small.stabilised(), EXAMPLE);
     let large = Service { load: 1_900, ..EXAMPLE }.stabilised();
     assert_eq!((large.servers, large.outage(false).capacity_per_s), (102, 2_550));
@@ -61,13 +61,13 @@ fn response_times_match_a_simulated_queue() {
     let setup = Setup {
         n_queues: 1,
         n_servers: 16,
-        rule: queueing::BalancingPolicy::Turns,
-        busy_percent: 75,
-        work: ServiceTimeDist::Random,
-        service: EXAMPLE.work,
+        policy: queueing::BalancingPolicy::RoundRobin,
+        utilisation_percent: 75,
+        service_time_distribution: ServiceTimeDist::Exponential,
+        service: EXAMPLE.service_time,
         slowness: 1,
         is_failing: false,
-        news: Tick::ZERO,
+        staleness: Tick::ZERO,
         n_requests: 400_000,
         seed: 7,
     };
@@ -78,7 +78,7 @@ fn response_times_match_a_simulated_queue() {
 
 #[test]
 fn example_recovers_only_with_the_mitigations() {
-    let after = |is_mitigated| down_for(job::run(ServiceJob::new(&EXAMPLE.outage(is_mitigated))).recovery);
+    let after = |is_mitigated| recovery_time(job::run(ServiceJob::new(&EXAMPLE.outage(is_mitigated))).recovery);
     assert_eq!(after(false), None);
     assert!(after(true).is_some_and(|time| time <= Tick(3_000_000)), "{:?}", after(true));
 }
@@ -89,13 +89,13 @@ fn services() -> impl Iterator<Item = Service> {
     let mut rng = stream(7, "test", "services");
     let mut any = move |from: u64, to: u64| from + rng.next_u64() % (to - from + 1);
     std::iter::repeat_with(move || {
-        let work = Tick(any(2, 400) * 1_000);
+        let service_time = Tick(any(2, 400) * 1_000);
         let load = any(5, 2_000) as u32;
         let servers = any(1, 100) as u32;
         let [timeout_multiple, tries] = [any(4, 40), any(1, 4)];
-        let timeout = Tick((work.0 * timeout_multiple).clamp(10_000, 30_000_000));
+        let timeout = Tick((service_time.0 * timeout_multiple).clamp(10_000, 30_000_000));
         let (hits_percent, database) = (any(0, 99) as u8, any(10, 4_000) as u32);
-        Service { load, servers, work, timeout, tries: tries as u8, hits_percent, database }.stabilised()
+        Service { load, servers, service_time, timeout, tries: tries as u8, hits_percent, database }.stabilised()
     })
     .filter(|service| service.servers <= SERVERS_MAX)
     .take(N_SERVICES)
@@ -114,7 +114,7 @@ fn random_services_match_simulated_response_times() {
         let setup = Setup {
             n_queues: 1,
             n_servers: service.servers as u16,
-            service: service.work,
+            service: service.service_time,
             n_requests: 40_000,
             seed: service.load.into(),
             ..Setup::DEFAULT
@@ -122,13 +122,16 @@ fn random_services_match_simulated_response_times() {
         let simulated =
             job::run(Simulation::under(&queueing::Workload::new(setup, Some(ArrivalRate::new(service.load, 1)))));
         let responses = service.responses().expect("the queue is stable");
-        let needed = f64::from(service.load) * service.work.0 as f64 / 1e6;
-        assert!((responses.waits() - erlang_c_by_definition(service.servers, needed)).abs() < 1e-9, "{service:?}");
+        let needed = f64::from(service.load) * service.service_time.0 as f64 / 1e6;
+        assert!(
+            (responses.wait_probability() - erlang_c_by_definition(service.servers, needed)).abs() < 1e-9,
+            "{service:?}"
+        );
         let mean = mean_response(&simulated).expect("ten batches");
         // Near saturation, a queue takes longer than the run to reach its steady state.
         let is_well_below_capacity = needed < 0.9 * f64::from(service.servers);
         assert!(
-            !is_well_below_capacity || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half,
+            !is_well_below_capacity || (mean.value - responses.mean_us()).abs() < 2.5 * mean.half_width,
             "{service:?}: {mean:?}"
         );
         let slower = simulated.times.slower_ppm(service.p99().expect("the queue is stable"));
@@ -148,18 +151,18 @@ fn random_services_recover_as_predicted() {
     for service in services() {
         let run = service.outage(false);
         let headroom = f64::from(run.capacity_per_s) / storm::load_in_storm(&run);
-        let outage = run.trouble_for.0 as f64 / storm::tipping_outage(&run).0 as f64;
-        let is_full = f64::from(run.asked_per_s) > 0.9 * f64::from(run.capacity_per_s);
+        let outage = run.incident_duration.0 as f64 / storm::tipping_outage(&run).0 as f64;
+        let is_full = f64::from(run.arrival_rate) > 0.9 * f64::from(run.capacity_per_s);
         // Near the thresholds the outcome is random.
         if (0.9..1.2).contains(&headroom) || (0.7..1.4).contains(&outage) || is_full {
             continue;
         }
-        let found = down_for(job::run(ServiceJob::new(&run)).recovery);
+        let found = recovery_time(job::run(ServiceJob::new(&run)).recovery);
         let is_as_predicted = match storm::closed_form(&run) {
             Some(ClosedForm::Never) => found.is_none(),
             Some(ClosedForm::Harmless) => found.is_some_and(|after| after <= Tick(3_000_000)),
             // A run counts whole seconds.
-            Some(ClosedForm::Back(after)) => {
+            Some(ClosedForm::Recovers(after)) => {
                 found.is_some_and(|found| found.0.abs_diff(after.0) <= 3_000_000 + after.0 / 3)
             }
             None => continue,
@@ -187,7 +190,7 @@ fn random_services_alert_at_the_predicted_threshold() {
             seed: 1,
         };
         let outcome = job::run(alerting::AlertJob::new(&settings));
-        let [fired_at, _] = outcome.rings[0].first().expect("the alert fires");
+        let [fired_at, _] = outcome.firing[0].first().expect("the alert fires");
         let [failed, _] = outcome.counts.within(*fired_at, Tick::HOUR);
         assert!(
             failed.abs_diff(service.alert_threshold()) <= 1 + service.alert_threshold() / 100,
@@ -200,7 +203,8 @@ fn random_services_alert_at_the_predicted_threshold() {
 fn random_services_have_the_predicted_cache_misses() {
     const N_KEYS: u32 = 2_000;
     for service in services() {
-        let workload = Workload { n_keys: N_KEYS, zipf: 100, habit: AccessPattern::Stay, seed: service.load.into() };
+        let workload =
+            Workload { n_keys: N_KEYS, zipf: 100, access_pattern: AccessPattern::Stay, seed: service.load.into() };
         let capacity = capacity_for(service.hits_percent, N_KEYS, workload.zipf);
         let counted = measured_hit_ratio(&job::run(count(workload, 40_000, vec![(EvictionPolicy::Lru, capacity)]))[0]);
         let missed = (1.0 - counted.value) * f64::from(service.load);
@@ -220,15 +224,15 @@ proptest! {
     /// For any inputs, the recommended size is stable, and one server fewer than the minimum is not.
     #[test]
     fn recommended_size_is_stable(load in 1_u32..2_000, servers in 1_u32..100, ms in 1_u64..2_000) {
-        let service = Service { load, servers, work: Tick(ms * 1_000), ..EXAMPLE };
+        let service = Service { load, servers, service_time: Tick(ms * 1_000), ..EXAMPLE };
         let needed = f64::from(load) * ms as f64 / 1_000.0;
         prop_assert!(f64::from(service.servers_min()) > needed && f64::from(service.servers_min() - 1) <= needed);
         let stable = service.stabilised();
-        prop_assert!(stable.is_stable() && stable.busy_percent() <= 100);
+        prop_assert!(stable.is_stable() && stable.utilisation_percent() <= 100);
         if stable.servers <= u32::from(u16::MAX) {
             let p99 = stable.p99().expect("the queue is stable");
             // The service time alone has a 99th percentile of 4.6 means.
-            prop_assert!(p99.0 as f64 >= 4.6 * service.work.0 as f64, "{p99:?}");
+            prop_assert!(p99.0 as f64 >= 4.6 * service.service_time.0 as f64, "{p99:?}");
         }
     }
 }

@@ -23,8 +23,8 @@ fn mmc_mean_and_percentiles_match_erlang() {
         (20, 80, [1.064, 0.77, 3.08, 4.69, 6.99]),
         (100, 95, [1.101, 0.81, 3.12, 4.72, 7.03]),
     ];
-    for (n_servers, busy_percent, [mean, quantiles @ ..]) in table {
-        let setup = Setup { n_servers, busy_percent, ..ONE };
+    for (n_servers, utilisation_percent, [mean, quantiles @ ..]) in table {
+        let setup = Setup { n_servers, utilisation_percent, ..ONE };
         let (predicted, outcome) = (closed_form(&setup).expect("Erlang"), run(&setup));
         assert_close(in_service_times(predicted.mean_us()), mean, 0.001);
         let simulated = mean_response(&outcome).expect("ten batches");
@@ -48,20 +48,22 @@ fn one_fast_server_beats_a_shared_queue_beats_separate_queues() {
 #[test]
 fn mg1_mean_matches_pollaczek_khinchine() {
     // Twice the half-width of each published interval, since this run has a different length.
-    for (work, mean, tolerance) in
-        [(ServiceTimeDist::Even, 3.0, 0.06), (ServiceTimeDist::Random, 5.0, 0.15), (ServiceTimeDist::Uneven, 11.0, 0.6)]
-    {
-        let setup = Setup { work, n_requests: 1_000_000, ..ONE };
+    for (service_time_distribution, mean, tolerance) in [
+        (ServiceTimeDist::Deterministic, 3.0, 0.06),
+        (ServiceTimeDist::Exponential, 5.0, 0.15),
+        (ServiceTimeDist::Hyperexponential, 11.0, 0.6),
+    ] {
+        let setup = Setup { service_time_distribution, n_requests: 1_000_000, ..ONE };
         assert_close(in_service_times(closed_form(&setup).expect("one server").mean_us()), mean, 1e-6);
         let simulated = in_service_times(mean_response(&run(&setup)).expect("ten batches").value);
-        assert!((simulated - mean).abs() < tolerance, "{work:?}: {simulated}");
+        assert!((simulated - mean).abs() < tolerance, "{service_time_distribution:?}: {simulated}");
     }
 }
 
 #[test]
 fn round_robin_matches_the_gi_m_1_formula() {
-    for (n_queues, slowness, busy_percent) in [(2, 1, 50), (10, 1, 50), (10, 2, 35)] {
-        let setup = Setup { n_queues, slowness, rule: BalancingPolicy::Turns, busy_percent, ..ONE };
+    for (n_queues, slowness, utilisation_percent) in [(2, 1, 50), (10, 1, 50), (10, 2, 35)] {
+        let setup = Setup { n_queues, slowness, policy: BalancingPolicy::RoundRobin, utilisation_percent, ..ONE };
         let (predicted, outcome) = (closed_form(&setup).expect("exponential service"), run(&setup));
         let simulated = mean_response(&outcome).expect("ten batches");
         assert_close(simulated.value, predicted.mean_us(), 0.02);
@@ -70,15 +72,15 @@ fn round_robin_matches_the_gi_m_1_formula() {
             predicted.quantile(990_000).expect("exponential").0 as f64,
             0.05,
         );
-        assert_close(f64::from(outcome.n_waited) / f64::from(outcome.n_counted()), predicted.waits(), 0.03);
+        assert_close(f64::from(outcome.n_waited) / f64::from(outcome.n_counted()), predicted.wait_probability(), 0.03);
     }
 }
 
 #[test]
 fn interval_covers_the_formula_for_about_95_of_100_seeds() {
     let mean = closed_form(&ONE).expect("Erlang").mean_us();
-    let hits = |busy_percent: u16| {
-        let setup = |seed| Setup { seed, busy_percent, n_requests: 100_000, ..ONE };
+    let hits = |utilisation_percent: u16| {
+        let setup = |seed| Setup { seed, utilisation_percent, n_requests: 100_000, ..ONE };
         let mean = closed_form(&setup(0)).expect("Erlang").mean_us();
         (0..100).filter(|seed| mean_response(&run(&setup(*seed))).is_some_and(|it| it.contains(mean))).count()
     };
@@ -89,27 +91,35 @@ fn interval_covers_the_formula_for_about_95_of_100_seeds() {
 
 #[test]
 fn arrivals_see_the_population_given_by_littles_law() {
-    for setup in [ONE, Setup { n_servers: 10, ..ONE }, Setup { n_queues: 5, busy_percent: 60, ..ONE }] {
+    for setup in [ONE, Setup { n_servers: 10, ..ONE }, Setup { n_queues: 5, utilisation_percent: 60, ..ONE }] {
         let outcome = run(&setup);
         let found = outcome.n_found as f64 / f64::from(outcome.n_counted());
-        assert_close(found, closed_form(&setup).expect("exponential service").present(), 0.04);
+        assert_close(found, closed_form(&setup).expect("exponential service").mean_in_system(), 0.04);
     }
 }
 
 #[test]
 fn missing_closed_forms_give_their_reason() {
     let reason = |setup: Setup| closed_form(&setup).err();
-    assert_eq!(reason(Setup { busy_percent: 100, ..ONE }), Some(NoClosedForm::Grows));
-    assert_eq!(reason(Setup { n_servers: 2, work: ServiceTimeDist::Even, ..ONE }), Some(NoClosedForm::SeveralServers));
-    assert_eq!(reason(Setup { n_servers: 2, slowness: 2, ..ONE }), Some(NoClosedForm::UnlikeServers));
+    assert_eq!(reason(Setup { utilisation_percent: 100, ..ONE }), Some(NoClosedForm::Unstable));
     assert_eq!(
-        reason(Setup { n_queues: 2, rule: BalancingPolicy::Turns, work: ServiceTimeDist::Even, ..ONE }),
-        Some(NoClosedForm::ByTurns)
+        reason(Setup { n_servers: 2, service_time_distribution: ServiceTimeDist::Deterministic, ..ONE }),
+        Some(NoClosedForm::SeveralServers)
+    );
+    assert_eq!(reason(Setup { n_servers: 2, slowness: 2, ..ONE }), Some(NoClosedForm::HeterogeneousServers));
+    assert_eq!(
+        reason(Setup {
+            n_queues: 2,
+            policy: BalancingPolicy::RoundRobin,
+            service_time_distribution: ServiceTimeDist::Deterministic,
+            ..ONE
+        }),
+        Some(NoClosedForm::RoundRobin)
     );
     // One server in ten is three times slower, so a tenth of the load overloads it from 36 % overall utilisation.
-    let slow = Setup { n_queues: 10, rule: BalancingPolicy::Turns, slowness: 3, ..ONE };
-    assert_eq!(reason(Setup { busy_percent: 50, ..slow }), Some(NoClosedForm::Grows));
-    assert_eq!(reason(Setup { busy_percent: 35, ..slow }), None);
+    let slow = Setup { n_queues: 10, policy: BalancingPolicy::RoundRobin, slowness: 3, ..ONE };
+    assert_eq!(reason(Setup { utilisation_percent: 50, ..slow }), Some(NoClosedForm::Unstable));
+    assert_eq!(reason(Setup { utilisation_percent: 35, ..slow }), None);
 }
 
 #[test]
@@ -118,7 +128,7 @@ fn median_of_slowest_is_a_high_quantile_of_one_call() {
 }
 
 /// Many servers with separate queues, at 90 % utilisation.
-const MANY: Setup = Setup { n_queues: 100, busy_percent: 90, n_requests: 1_000_000, ..Setup::DEFAULT };
+const MANY: Setup = Setup { n_queues: 100, utilisation_percent: 90, n_requests: 1_000_000, ..Setup::DEFAULT };
 
 #[test]
 fn two_choices_remove_most_of_the_waiting() {
@@ -128,23 +138,26 @@ fn two_choices_remove_most_of_the_waiting() {
     // The tolerance is twice the half-width of each published interval.
     let table = [
         (BalancingPolicy::Random, 9.9, 0.4),
-        (BalancingPolicy::Turns, 5.2, 0.2),
+        (BalancingPolicy::RoundRobin, 5.2, 0.2),
         (BalancingPolicy::TwoChoices, 2.65, 0.03),
-        (BalancingPolicy::Fewest, 1.07, 0.02),
+        (BalancingPolicy::LeastConnections, 1.07, 0.02),
     ];
-    for (rule, expect, tolerance) in table {
-        let mean = in_service_times(mean_response(&run(&Setup { rule, ..MANY })).expect("ten batches").value);
-        assert!((mean - expect).abs() < tolerance, "{rule:?}: {mean}");
+    for (policy, expect, tolerance) in table {
+        let mean = in_service_times(mean_response(&run(&Setup { policy, ..MANY })).expect("ten batches").value);
+        assert!((mean - expect).abs() < tolerance, "{policy:?}: {mean}");
     }
 }
 
 #[test]
 fn stale_load_information_makes_least_connections_the_worst() {
     let info_age = Tick(10 * MANY.service.0);
-    for (rule, expect, tolerance) in [(BalancingPolicy::TwoChoices, 5.1, 0.15), (BalancingPolicy::Fewest, 23.1, 1.5)] {
-        let mean =
-            in_service_times(mean_response(&run(&Setup { rule, news: info_age, ..MANY })).expect("ten batches").value);
-        assert!((mean - expect).abs() < tolerance, "{rule:?}: {mean}");
+    for (policy, expect, tolerance) in
+        [(BalancingPolicy::TwoChoices, 5.1, 0.15), (BalancingPolicy::LeastConnections, 23.1, 1.5)]
+    {
+        let mean = in_service_times(
+            mean_response(&run(&Setup { policy, staleness: info_age, ..MANY })).expect("ten batches").value,
+        );
+        assert!((mean - expect).abs() < tolerance, "{policy:?}: {mean}");
     }
 }
 
@@ -154,8 +167,8 @@ fn fast_failing_server_attracts_the_requests() {
         let setup = Setup {
             n_queues: 10,
             n_servers,
-            rule: BalancingPolicy::Fewest,
-            busy_percent: 70,
+            policy: BalancingPolicy::LeastConnections,
+            utilisation_percent: 70,
             is_failing: true,
             n_requests: 200_000,
             ..Setup::DEFAULT

@@ -3,8 +3,8 @@
 use rand_xoshiro::rand_core::Rng;
 
 use super::{
-    BANDWIDTH_MB, CAPACITY, CLIENT_TIMEOUT_S, DURATION_S, Decider, Event, EventKind, INCIDENT_S, Incident, LATE_MS,
-    NodeSnapshot, OperatorAction, Overload, OverloadOutcome, SHARDS_EACH,
+    BANDWIDTH_MB, CAPACITY, CLIENT_TIMEOUT_S, DURATION_S, Event, EventKind, INCIDENT_S, Incident, LATE_MS,
+    NodeSnapshot, OperatorAction, Overload, OverloadOutcome, RebalancingMode, SHARDS_EACH,
 };
 use crate::prng;
 
@@ -80,7 +80,7 @@ impl<'a> Cluster<'a> {
             operator: Operator { responds_at_s: None, is_awake: false, added: None },
             needs_rebalance: false,
             outcome: OverloadOutcome {
-                moments: Vec::new(),
+                snapshots: Vec::new(),
                 failed: Vec::new(),
                 events: Vec::new(),
                 n_asked: 0,
@@ -88,7 +88,7 @@ impl<'a> Cluster<'a> {
                 n_failed: 0,
                 n_waiting: 0,
                 n_late: 0,
-                n_false_alarms: 0,
+                n_false_positives: 0,
                 n_suspected_max: 0,
                 n_transfers: 0,
             },
@@ -101,9 +101,9 @@ impl<'a> Cluster<'a> {
             self.inject_incident();
             self.serve();
             self.detect();
-            match self.settings.decider {
-                Decider::Cluster => self.rebalance(),
-                Decider::Human => self.run_operator(),
+            match self.settings.mode {
+                RebalancingMode::Cluster => self.rebalance(),
+                RebalancingMode::Human => self.run_operator(),
             }
             self.advance_transfers();
         }
@@ -112,18 +112,18 @@ impl<'a> Cluster<'a> {
     }
 
     fn record(&mut self, kind: EventKind) {
-        self.outcome.events.push(Event { at_s: self.second, what: kind });
+        self.outcome.events.push(Event { at_s: self.second, kind });
     }
 
     /// Starts or ends the incident when it is due.
     fn inject_incident(&mut self) {
-        let incident = self.settings.trouble;
+        let incident = self.settings.incident;
         if self.second == INCIDENT_S {
             self.nodes[0].is_down = incident == Incident::Crash;
-            self.record(EventKind::Trouble(incident));
+            self.record(EventKind::Incident(incident));
         }
         if self.second == self.incident_end_s() && incident != Incident::Crash {
-            self.record(EventKind::TroubleOver);
+            self.record(EventKind::IncidentOver);
         }
     }
 
@@ -133,7 +133,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns a shard's request rate in this second.
     fn rate(&self, shard: &Shard) -> u32 {
-        let is_active = self.settings.trouble != Incident::Crash
+        let is_active = self.settings.incident != Incident::Crash
             && shard.is_affected
             && (INCIDENT_S..self.incident_end_s()).contains(&self.second);
         let percent = 100 + if is_active { u32::from(self.settings.extra_percent) } else { 0 };
@@ -159,11 +159,17 @@ impl<'a> Cluster<'a> {
             if wait_ms.is_some_and(|wait| wait > LATE_MS) {
                 self.outcome.n_late += u64::from(answered);
             }
-            snapshots.push(NodeSnapshot { asked: load, wait_ms, is_suspected: node.is_suspected, is_busy, n_shards });
+            snapshots.push(NodeSnapshot {
+                requests: load,
+                wait_ms,
+                is_suspected: node.is_suspected,
+                is_busy,
+                n_shards,
+            });
         }
         self.outcome.n_failed += u64::from(failed);
         self.outcome.failed.push(failed);
-        self.outcome.moments.push(snapshots);
+        self.outcome.snapshots.push(snapshots);
     }
 
     /// Returns each node's request rate in this second.
@@ -189,7 +195,7 @@ impl<'a> Cluster<'a> {
         let timeout = u32::from(self.settings.timeout_s);
         let Some(probed_s) = self.second.checked_sub(timeout) else { return };
         for at in 0..self.nodes.len() {
-            let snapshot = self.outcome.moments[probed_s as usize].get(at);
+            let snapshot = self.outcome.snapshots[probed_s as usize].get(at);
             let Some(snapshot) = snapshot else { continue };
             let is_late = snapshot.wait_ms.is_none_or(|wait| wait > timeout * 1_000);
             if is_late != self.nodes[at].is_suspected {
@@ -210,11 +216,11 @@ impl<'a> Cluster<'a> {
         if !is_suspected {
             return self.record(EventKind::Trusted { node });
         }
-        self.outcome.n_false_alarms += u32::from(!is_down);
-        self.record(EventKind::Suspected { node, is_down, decider: self.settings.decider });
-        match self.settings.decider {
-            Decider::Cluster => self.fail_over(at),
-            Decider::Human => {
+        self.outcome.n_false_positives += u32::from(!is_down);
+        self.record(EventKind::Suspected { node, is_down, mode: self.settings.mode });
+        match self.settings.mode {
+            RebalancingMode::Cluster => self.fail_over(at),
+            RebalancingMode::Human => {
                 let responds_at_s = self.second + 60 * u32::from(self.settings.after_min);
                 self.operator.responds_at_s.get_or_insert(responds_at_s);
             }
@@ -245,7 +251,7 @@ impl<'a> Cluster<'a> {
         }
 
         if n_shards > 0 {
-            self.record(EventKind::TookOver { node: node as u8, n_shards, n_stranded });
+            self.record(EventKind::Failover { node: node as u8, n_shards, n_stranded });
         }
     }
 
@@ -267,7 +273,7 @@ impl<'a> Cluster<'a> {
             return;
         }
         let is_fully_replicated = self.re_replicate();
-        let is_even = is_fully_replicated && self.even_out();
+        let is_even = is_fully_replicated && self.move_one_shard();
         if is_even && self.transfers.is_empty() {
             self.needs_rebalance = false;
             self.record(EventKind::Settled);
@@ -276,9 +282,9 @@ impl<'a> Cluster<'a> {
 
     /// Returns whether a node can take part in a transfer, as far as the decider knows.
     fn is_free(&self, node: usize) -> bool {
-        let is_out = match self.settings.decider {
-            Decider::Cluster => self.nodes[node].is_suspected,
-            Decider::Human => self.nodes[node].is_down,
+        let is_out = match self.settings.mode {
+            RebalancingMode::Cluster => self.nodes[node].is_suspected,
+            RebalancingMode::Human => self.nodes[node].is_down,
         };
         !is_out && !self.is_busy(node)
     }
@@ -313,7 +319,7 @@ impl<'a> Cluster<'a> {
 
     /// Hands one shard from the node with the most to the node with the fewest. Returns whether they were already
     /// balanced.
-    fn even_out(&mut self) -> bool {
+    fn move_one_shard(&mut self) -> bool {
         let trusted = || (0..self.nodes.len()).filter(|node| !self.nodes[*node].is_suspected);
         let most = trusted().max_by_key(|node| (self.n_owned(*node), usize::MAX - node));
         let least = trusted().min_by_key(|node| self.n_owned(*node));
@@ -367,7 +373,7 @@ impl<'a> Cluster<'a> {
     fn run_operator(&mut self) {
         if self.operator.responds_at_s == Some(self.second) {
             self.operator.is_awake = true;
-            self.record(EventKind::Looks);
+            self.record(EventKind::OperatorResponds);
             if !self.nodes.iter().any(|node| node.is_suspected) {
                 self.record(EventKind::FindsNothing);
             }
@@ -392,7 +398,7 @@ impl<'a> Cluster<'a> {
             self.record(EventKind::FindsDown { node });
             return self.fail_over(at);
         }
-        let action = self.settings.order;
+        let action = self.settings.action;
         self.record(EventKind::Orders { node, order: action });
         match action {
             OperatorAction::Wait => {}
@@ -450,7 +456,7 @@ fn initial_shards(settings: &Overload) -> Vec<Shard> {
         let percent = 100 - RATE_SPREAD_PERCENT + rng.next_u64() % (2 * RATE_SPREAD_PERCENT + 1);
         Shard {
             rate: (mean * percent as u32).div_ceil(100),
-            is_affected: owner == 0 || settings.trouble == Incident::Surge,
+            is_affected: owner == 0 || settings.incident == Incident::Surge,
             owner,
             copy: Some((owner + 1 + round % (n - 1)) % n),
         }

@@ -21,8 +21,8 @@
 //!    new one on the node that holds the fewest. Once no copy is missing, the node that owns the most shards hands one
 //!    to the node that owns the fewest, until they differ by at most one. This balances shard counts, not requests.
 //! 6. With *manual* rebalancing, nothing moves until `after_min` minutes after the first alert. The operator can tell
-//!    slow from dead, and handles a dead node as the automation would and a slow one according to `order`. From then on
-//!    the operator reacts immediately.
+//!    slow from dead, and handles a dead node as the automation would and a slow one according to `action`. From then
+//!    on the operator reacts immediately.
 //!
 //! Not modelled: client retries (which make it worse), writes to the copies, shards of different sizes, overload of the
 //! detector itself, and repair of a crashed node.
@@ -66,10 +66,9 @@ pub enum Incident {
     Crash,
 }
 
-/// Rebalancing mode: automatic (the cluster) or manual (a human operator).
-#[doc(alias = "mode")]
+/// Automatic (the cluster) or manual (a human operator).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Decider {
+pub enum RebalancingMode {
     Cluster,
     Human,
 }
@@ -93,8 +92,7 @@ pub struct Overload {
     /// Load before the incident, in percent of the cluster's capacity; 1 to 100.
     pub load_percent: u8,
     /// The incident to simulate.
-    #[doc(alias = "incident")]
-    pub trouble: Incident,
+    pub incident: Incident,
     /// Extra load on the affected shards, in percent; up to 300.
     pub extra_percent: u16,
     /// Duration of the extra load, in minutes; 1 to 30.
@@ -105,12 +103,11 @@ pub struct Overload {
     pub throttle_percent: u8,
     /// Size of a shard, in megabytes; 1 to 60,000.
     pub shard_mb: u16,
-    pub decider: Decider,
+    pub mode: RebalancingMode,
     /// Minutes from the first alert until the operator responds; up to 40.
     pub after_min: u8,
     /// The operator's action for a slow node.
-    #[doc(alias = "action")]
-    pub order: OperatorAction,
+    pub action: OperatorAction,
     pub seed: u64,
 }
 
@@ -119,15 +116,15 @@ impl Overload {
     pub const DEFAULT: Overload = Overload {
         n_nodes: 6,
         load_percent: 60,
-        trouble: Incident::Hot,
+        incident: Incident::Hot,
         extra_percent: 100,
         extra_min: 10,
         timeout_s: 5,
         throttle_percent: 30,
         shard_mb: 1_000,
-        decider: Decider::Cluster,
+        mode: RebalancingMode::Cluster,
         after_min: 20,
-        order: OperatorAction::Wait,
+        action: OperatorAction::Wait,
         seed: 1,
     };
 }
@@ -136,8 +133,7 @@ impl Overload {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeSnapshot {
     /// Requests received in this second.
-    #[doc(alias = "requests")]
-    pub asked: u32,
+    pub requests: u32,
     /// Queueing delay of a request that arrives now, in milliseconds; `None` if the node is down.
     pub wait_ms: Option<u32>,
     /// Whether the failure detector suspects the node.
@@ -152,8 +148,7 @@ pub struct NodeSnapshot {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OverloadOutcome {
     /// Snapshots by second and node. An added node appears only once it has been added.
-    #[doc(alias = "snapshots")]
-    pub moments: Vec<Vec<NodeSnapshot>>,
+    pub snapshots: Vec<Vec<NodeSnapshot>>,
     /// Requests that failed, by second.
     pub failed: Vec<u32>,
     pub events: Vec<Event>,
@@ -165,8 +160,7 @@ pub struct OverloadOutcome {
     /// Answered requests that waited longer than [`LATE_MS`].
     pub n_late: u64,
     /// False positives: suspicions of a node that was alive.
-    #[doc(alias = "false_positives")]
-    pub n_false_alarms: u32,
+    pub n_false_positives: u32,
     /// Largest number of nodes suspected at the same time.
     pub n_suspected_max: u8,
     /// Number of completed transfers.
@@ -191,14 +185,14 @@ impl OverloadOutcome {
 
     /// Returns the longest queueing delay of any node, in milliseconds.
     pub fn wait_max_ms(&self) -> u32 {
-        self.moments.iter().flatten().filter_map(|snapshot| snapshot.wait_ms).max().unwrap_or(0)
+        self.snapshots.iter().flatten().filter_map(|snapshot| snapshot.wait_ms).max().unwrap_or(0)
     }
 
     /// Returns a short hash of the outcome.
     pub fn fingerprint(&self) -> String {
         let mut hash = Fnv1a::default();
-        for snapshot in self.moments.iter().flatten() {
-            hash.word(u64::from(snapshot.asked) << 32 | u64::from(snapshot.wait_ms.unwrap_or(u32::MAX)));
+        for snapshot in self.snapshots.iter().flatten() {
+            hash.word(u64::from(snapshot.requests) << 32 | u64::from(snapshot.wait_ms.unwrap_or(u32::MAX)));
             let flags = u64::from(snapshot.is_suspected) << 1 | u64::from(snapshot.is_busy);
             hash.word(u64::from(snapshot.n_shards) << 2 | flags);
         }

@@ -5,8 +5,8 @@ use proptest::prelude::*;
 
 use super::*;
 
-const MANUAL: Overload = Overload { decider: Decider::Human, ..Overload::DEFAULT };
-const CRASH: Overload = Overload { trouble: Incident::Crash, load_percent: 50, ..Overload::DEFAULT };
+const MANUAL: Overload = Overload { mode: RebalancingMode::Human, ..Overload::DEFAULT };
+const CRASH: Overload = Overload { incident: Incident::Crash, load_percent: 50, ..Overload::DEFAULT };
 
 fn check(settings: Overload, expect: Expect) {
     expect.assert_eq(&run(&settings).to_string());
@@ -15,7 +15,7 @@ fn check(settings: Overload, expect: Expect) {
 #[test]
 fn automatic_rebalancing_of_a_hot_spot_cascades() {
     let outcome = run(&Overload::DEFAULT);
-    assert!(outcome.n_suspected_max >= 4 && outcome.n_false_alarms > 10, "{outcome}");
+    assert!(outcome.n_suspected_max >= 4 && outcome.n_false_positives > 10, "{outcome}");
     let last = outcome.last_failure_s().unwrap_or(0);
     assert!(last > INCIDENT_S + 20 * 60, "requests fail long after the incident: {last} s");
 }
@@ -50,7 +50,7 @@ fn automation_replaces_a_crashed_node_faster_than_an_operator() {
         "#]],
     );
     check(
-        Overload { decider: Decider::Human, ..CRASH },
+        Overload { mode: RebalancingMode::Human, ..CRASH },
         expect![[r#"
             2:00 server A crashes
             2:05 server A does not answer in time (it is dead): an alarm is raised
@@ -59,7 +59,7 @@ fn automation_replaces_a_crashed_node_faster_than_an_operator() {
             22:05 other servers take over 10 shards of server A
         "#]],
     );
-    let (automatic, manual) = (run(&CRASH), run(&Overload { decider: Decider::Human, ..CRASH }));
+    let (automatic, manual) = (run(&CRASH), run(&Overload { mode: RebalancingMode::Human, ..CRASH }));
     assert!(automatic.failed_permille() == 0 && manual.failed_permille() > 50);
 }
 
@@ -78,20 +78,20 @@ fn throttled_transfers_make_automation_the_better_choice() {
         "#]],
     );
     assert_eq!(run(&throttled).n_failed, 0);
-    assert!(run(&Overload { decider: Decider::Human, ..throttled }).n_failed > 0);
+    assert!(run(&Overload { mode: RebalancingMode::Human, ..throttled }).n_failed > 0);
 }
 
 #[test]
 fn long_detector_timeout_prevents_the_cascade() {
     let outcome = run(&Overload { timeout_s: CLIENT_TIMEOUT_S as u8, ..Overload::DEFAULT });
-    assert_eq!((outcome.n_false_alarms, outcome.n_transfers), (0, 0));
+    assert_eq!((outcome.n_false_positives, outcome.n_transfers), (0, 0));
 }
 
 #[test]
 fn operator_can_add_a_node_or_shed_load() {
     let soon = Overload { after_min: 2, ..MANUAL };
     check(
-        Overload { order: OperatorAction::AddNode, ..soon },
+        Overload { action: OperatorAction::AddNode, ..soon },
         expect![[r#"
             2:00 the keys of server A become popular
             2:33 server A does not answer in time (it is slow, not dead): an alarm is raised
@@ -102,8 +102,8 @@ fn operator_can_add_a_node_or_shed_load() {
         "#]],
     );
     let [wait, shed, add] = [OperatorAction::Wait, OperatorAction::Shed, OperatorAction::AddNode]
-        .map(|order| run(&Overload { order, ..soon }));
-    assert!(add.n_failed < wait.n_failed && add.moments[DURATION_S as usize - 1].len() == 7);
+        .map(|order| run(&Overload { action: order, ..soon }));
+    assert!(add.n_failed < wait.n_failed && add.snapshots[DURATION_S as usize - 1].len() == 7);
     assert!(shed.n_late * 2 < wait.n_late, "{} and {}", shed.n_late, wait.n_late);
 }
 
@@ -112,9 +112,9 @@ fn alert_time_follows_from_queue_growth() {
     // With arrival rate a and capacity c, the queueing delay grows by (a − c)/c seconds per second.
     for (extra_percent, timeout_s) in [(100, 5), (80, 5), (150, 2), (120, 8)] {
         let outcome = run(&Overload { extra_percent, timeout_s, ..MANUAL });
-        let excess = outcome.moments[INCIDENT_S as usize][0].asked - CAPACITY;
+        let excess = outcome.snapshots[INCIDENT_S as usize][0].requests - CAPACITY;
         let seconds = (u32::from(timeout_s) * CAPACITY).div_ceil(excess);
-        let alert = outcome.events.iter().find(|event| matches!(event.what, EventKind::Suspected { .. }));
+        let alert = outcome.events.iter().find(|event| matches!(event.kind, EventKind::Suspected { .. }));
         let expected = INCIDENT_S + seconds + u32::from(timeout_s);
         assert!(alert.is_some_and(|alert| alert.at_s.abs_diff(expected) <= 1), "{expected}: {outcome}");
     }
@@ -123,24 +123,24 @@ fn alert_time_follows_from_queue_growth() {
 fn any_settings() -> impl Strategy<Value = Overload> {
     let incident = prop_oneof![Just(Incident::Hot), Just(Incident::Surge), Just(Incident::Crash)];
     let order = prop_oneof![Just(OperatorAction::Wait), Just(OperatorAction::Shed), Just(OperatorAction::AddNode)];
-    let decider = prop_oneof![Just(Decider::Cluster), Just(Decider::Human)];
+    let mode = prop_oneof![Just(RebalancingMode::Cluster), Just(RebalancingMode::Human)];
     let counts = (NODES_MIN..=NODES_MAX, 1_u8..=100, 0_u16..=300, 1_u8..=30);
     let costs = (1_u8..=60, 1_u8..=90, 1_u16..=60_000, 0_u8..=40);
-    (counts, costs, incident, order, decider, 0_u64..100).prop_map(|(counts, costs, incident, order, decider, seed)| {
+    (counts, costs, incident, order, mode, 0_u64..100).prop_map(|(counts, costs, incident, order, mode, seed)| {
         let (n_nodes, load_percent, extra_percent, extra_min) = counts;
         let (timeout_s, throttle_percent, shard_mb, after_min) = costs;
         Overload {
             n_nodes,
             load_percent,
-            trouble: incident,
+            incident,
             extra_percent,
             extra_min,
             timeout_s,
             throttle_percent,
             shard_mb,
-            decider,
+            mode,
             after_min,
-            order,
+            action: order,
             seed,
         }
     })
@@ -160,7 +160,7 @@ proptest! {
     #[test]
     fn every_shard_has_one_owner_in_every_second(settings in any_settings()) {
         let n_shards = usize::from(settings.n_nodes) * SHARDS_EACH;
-        for snapshots in run(&settings).moments {
+        for snapshots in run(&settings).snapshots {
             prop_assert_eq!(snapshots.iter().map(|snapshot| usize::from(snapshot.n_shards)).sum::<usize>(), n_shards);
         }
     }
@@ -168,13 +168,13 @@ proptest! {
     #[test]
     fn no_node_is_suspected_without_overload(settings in any_settings()) {
         let unloaded = Overload { load_percent: settings.load_percent.min(80), extra_percent: 0, ..settings };
-        let outcome = run(&Overload { trouble: Incident::Hot, ..unloaded });
-        prop_assert_eq!((outcome.n_false_alarms, outcome.n_transfers, outcome.n_failed), (0, 0, 0));
+        let outcome = run(&Overload { incident: Incident::Hot, ..unloaded });
+        prop_assert_eq!((outcome.n_false_positives, outcome.n_transfers, outcome.n_failed), (0, 0, 0));
     }
 
     #[test]
     fn detector_timeout_of_client_timeout_has_no_false_positives(settings in any_settings()) {
         let timeout_s = settings.timeout_s.max(CLIENT_TIMEOUT_S as u8);
-        prop_assert_eq!(run(&Overload { timeout_s, ..settings }).n_false_alarms, 0);
+        prop_assert_eq!(run(&Overload { timeout_s, ..settings }).n_false_positives, 0);
     }
 }

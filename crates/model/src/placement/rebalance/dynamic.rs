@@ -114,8 +114,7 @@ impl Dynamic {
     }
 
     /// Replaces the set of nodes. Each shard of a departed node moves to the least loaded node.
-    #[doc(alias = "set_nodes")]
-    pub fn on_nodes(&mut self, nodes: &[Node]) {
+    pub fn set_nodes(&mut self, nodes: &[Node]) {
         let indices = NodeIndices::new(nodes);
         let old = std::mem::replace(&mut self.nodes, nodes.to_vec());
         let new_index: Vec<Option<usize>> =
@@ -136,8 +135,7 @@ impl Dynamic {
 
     /// Moves up to `n_max` shards from the most to the least loaded node while that improves their balance. Returns
     /// whether no further move helps.
-    #[doc(alias = "rebalance")]
-    pub fn even_out(&mut self, n_max: u32) -> bool {
+    pub fn rebalance(&mut self, n_max: u32) -> bool {
         let mut held: Vec<Vec<u16>> = vec![Vec::new(); self.nodes.len()];
         self.shards.iter().enumerate().for_each(|(shard, state)| held[state.node_index].push(shard as u16));
         for _ in 0..n_max {

@@ -16,7 +16,7 @@ use crate::placement::ring::{Node, Ring, node_label};
 /// let example = Example::new(100, &[30, 40, 85], &[(12, 0), (47, 1), (35, 2)])?;
 /// let outcome = job::run(example.plan(&Setup { nodes: equal_nodes(2), n_keys: 3, ..Setup::default() })?);
 /// assert_eq!(outcome.stages[0].n_moved, 1);
-/// assert_eq!(outcome.followed[0].owners, [Some(1), Some(2)]);
+/// assert_eq!(outcome.tracked[0].owners, [Some(1), Some(2)]);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn hash_mod_n_divides_the_position_itself() {
-        for (position, key) in (0..).zip(run(Scheme::ModN, &[]).followed) {
+        for (position, key) in (0..).zip(run(Scheme::ModN, &[]).tracked) {
             assert_eq!(key.owners, [Some(position % 3), Some(position % 4)]);
         }
     }
@@ -136,7 +136,7 @@ mod tests {
             let walk = |from: u16, tokens: &[(u16, u16)]| {
                 (from..).find_map(|at| tokens.iter().find(|(position, _)| *position == at % 60).map(|(_, id)| *id))
             };
-            for (position, key) in (0..).zip(run(Scheme::Ring { vnodes: 1 }, &tokens).followed) {
+            for (position, key) in (0..).zip(run(Scheme::Ring { vnodes: 1 }, &tokens).tracked) {
                 assert_eq!(key.owners, [walk(position, &tokens[..4]), walk(position, &tokens)], "{joining} {position}");
             }
         }
@@ -145,7 +145,7 @@ mod tests {
     #[test]
     fn fixed_shards_are_equal_runs_of_positions() {
         let outcome = run(Scheme::Fixed { shards: 12 }, &[]);
-        assert!(outcome.followed.chunks(5).all(|shard| shard.iter().all(|key| key.owners == shard[0].owners)));
+        assert!(outcome.tracked.chunks(5).all(|shard| shard.iter().all(|key| key.owners == shard[0].owners)));
         assert_eq!(outcome.stages[0].n_moved, 15);
     }
 

@@ -27,8 +27,7 @@ pub use comparison::{Comparison, compare};
 pub use dynamic::Dynamic;
 pub use example::{Example, ExampleError};
 pub use outcome::{
-    ARCS_MAX, Evenness, FLOWS_MAX, FOLLOWED_MAX, Flow, Load, MigrationSource, RebalanceOutcome, Stage, State,
-    TrackedKey,
+    ARCS_MAX, Balance, FLOWS_MAX, Flow, Load, MigrationSource, RebalanceOutcome, Stage, State, TRACKED_MAX, TrackedKey,
 };
 pub use placement::Placement;
 pub use plan::{KEYS_MAX, Plan, PlanError, PlanErrorKind, Setup, nodes_after, plan};

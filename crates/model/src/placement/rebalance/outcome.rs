@@ -15,8 +15,7 @@ pub struct RebalanceOutcome {
     /// The data moved by each change.
     pub stages: Vec<Stage>,
     /// A sample of keys, with their owner in each state.
-    #[doc(alias = "tracked")]
-    pub followed: Vec<TrackedKey>,
+    pub tracked: Vec<TrackedKey>,
 }
 
 /// Distribution of keys over the nodes.
@@ -30,7 +29,7 @@ pub struct State {
     /// Number of shards or tokens; 0 if the scheme places keys individually.
     pub n_shards: u32,
     /// Balance of the nodes' loads.
-    pub evenness: Evenness,
+    pub balance: Balance,
     /// Arcs of the hash ring for drawing; empty unless the scheme assigns hash ranges.
     pub arcs: Vec<Arc>,
     /// For dynamic partitioning, whose shards depend on the data: each shard's last hash and node, in hash order.
@@ -38,10 +37,9 @@ pub struct State {
 }
 
 /// Load balance, measured against each node's fair share, which is proportional to its weight.
-#[doc(alias = "balance")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-pub struct Evenness {
+pub struct Balance {
     /// Coefficient of variation of load per unit of weight, in parts per million.
     pub cv_ppm: u32,
     /// The most loaded node's load as a multiple of its fair share, in thousandths.
@@ -69,9 +67,8 @@ pub struct Stage {
     pub flows: Vec<Flow>,
     /// Total number of node pairs between which keys move.
     pub n_flows: u32,
-    /// Migration source: the node that serves keys while they move.
-    #[doc(alias = "migration_source")]
-    pub meanwhile: MigrationSource,
+    /// The node that serves keys while they move.
+    pub migration_source: MigrationSource,
     /// Time until the busiest inbound or outbound link finishes, at the setup's bandwidth.
     pub duration: Tick,
     /// The node with that link, and whether the link is outbound.
@@ -133,21 +130,20 @@ pub const FLOWS_MAX: usize = 24;
 /// Maximum number of arcs in a [`State`], and of handovers in a [`Stage`].
 pub const ARCS_MAX: usize = 720;
 /// Number of keys, from the first, that each get a [`TrackedKey`].
-#[doc(alias = "tracked_max")]
-pub const FOLLOWED_MAX: u32 = 200;
+pub const TRACKED_MAX: u32 = 200;
 
-impl Evenness {
+impl Balance {
     /// Computes the balance of these loads. Without any load, it is perfect.
-    pub fn from_loads(loads: &[(Node, u32)]) -> Evenness {
+    pub fn from_loads(loads: &[(Node, u32)]) -> Balance {
         let total: u64 = loads.iter().map(|(_, n)| u64::from(*n)).sum();
         let weights: u64 = loads.iter().map(|(node, _)| u64::from(node.weight)).sum();
         if total == 0 {
-            return Evenness { cv_ppm: 0, max_permille: 1_000, min_permille: 1_000 };
+            return Balance { cv_ppm: 0, max_permille: 1_000, min_permille: 1_000 };
         }
         let counts: Vec<u64> = loads.iter().map(|(_, n)| u64::from(*n)).collect();
         let node_weights: Vec<u16> = loads.iter().map(|(node, _)| node.weight).collect();
         let relative = loads.iter().map(|(node, n)| u64::from(*n) * weights * 1_000 / (total * u64::from(node.weight)));
-        Evenness {
+        Balance {
             cv_ppm: cv_ppm(&counts, &node_weights),
             max_permille: relative.clone().max().unwrap_or_default() as u32,
             min_permille: relative.min().unwrap_or_default() as u32,
@@ -179,7 +175,7 @@ impl RebalanceOutcome {
         let mut hash = Fnv1a::default();
         let mut hash_words = |words: &[u32]| words.iter().for_each(|word| hash.word(u64::from(*word)));
         for state in &self.states {
-            hash_words(&[state.n_keys, state.n_shards, state.evenness.cv_ppm]);
+            hash_words(&[state.n_keys, state.n_shards, state.balance.cv_ppm]);
             state.nodes.iter().for_each(|(node, n)| hash_words(&[node.id.into(), node.weight.into(), *n]));
         }
         for stage in &self.stages {

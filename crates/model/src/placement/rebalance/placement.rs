@@ -46,15 +46,14 @@ impl Placement {
     }
 
     /// Replaces the set of nodes, moving only what the scheme requires. Dynamic shards must then be rebalanced with
-    /// [`Dynamic::even_out`].
+    /// [`Dynamic::rebalance`].
     ///
     /// # Panics
     /// Panics if `nodes` is empty.
-    #[doc(alias = "set_nodes")]
-    pub fn on_nodes(&mut self, scheme: Scheme, nodes: &[Node], seed: u64) {
+    pub fn set_nodes(&mut self, scheme: Scheme, nodes: &[Node], seed: u64) {
         match (self, scheme) {
             (Placement::Fixed { owners }, _) => assign_shards(owners, nodes),
-            (Placement::Dynamic(shards), _) => shards.on_nodes(nodes),
+            (Placement::Dynamic(shards), _) => shards.set_nodes(nodes),
             (Placement::Ring(ring), Scheme::PerNode { shards }) => *ring = per_node::update(ring, nodes, shards, seed),
             (placement, _) => *placement = Placement::new(scheme, nodes, 0, seed),
         }

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use crate::job::Job;
 use crate::placement::hash;
-use crate::placement::rebalance::outcome::{ARCS_MAX, Evenness, FOLLOWED_MAX, State, TrackedKey};
+use crate::placement::rebalance::outcome::{ARCS_MAX, Balance, State, TRACKED_MAX, TrackedKey};
 use crate::placement::rebalance::tally::Tally;
 use crate::placement::rebalance::{CHANGES_MAX, Change, Example, ExampleError, Placement, RebalanceOutcome, Scheme};
 use crate::placement::ring::{NODES_MAX, Node, Ring, TOKENS_MAX, equal_nodes, node_label};
@@ -404,7 +404,7 @@ impl Plan {
         if let Some(ring) = self.chosen_rings.get(self.epoch) {
             self.placement = Placement::Ring(ring.clone());
         } else if self.epoch.checked_sub(1).is_some_and(|before| self.epochs[before].nodes != after.nodes) {
-            self.placement.on_nodes(self.setup.scheme, &after.nodes, self.setup.seed);
+            self.placement.set_nodes(self.setup.scheme, &after.nodes, self.setup.seed);
         }
         self.owners.truncate(after.n_keys as usize);
     }
@@ -431,7 +431,7 @@ impl Plan {
     fn rebalance_slice(&mut self) -> bool {
         match (self.change(), &mut self.placement) {
             (None | Some(Change::Grow { .. }), _) => true,
-            (_, Placement::Dynamic(shards)) => shards.even_out(MOVES_PER_SLICE),
+            (_, Placement::Dynamic(shards)) => shards.rebalance(MOVES_PER_SLICE),
             _ => true,
         }
     }
@@ -445,7 +445,7 @@ impl Plan {
         self.outcome.states.push(State {
             n_keys: self.epochs[self.epoch].n_keys,
             n_shards: self.placement.n_shards(),
-            evenness: Evenness::from_loads(&nodes),
+            balance: Balance::from_loads(&nodes),
             arcs: Vec::new(),
             shards: if let Placement::Dynamic(shards) = &self.placement { shards.tokens() } else { Vec::new() },
             nodes,
@@ -472,13 +472,13 @@ impl Plan {
 
     /// Records the owners of the tracked keys.
     fn track_keys(&mut self) {
-        for number in 0..FOLLOWED_MAX.min(self.hashes.len() as u32) {
+        for number in 0..TRACKED_MAX.min(self.hashes.len() as u32) {
             let key = number as usize;
             if self.epoch == 0 {
                 let tracked = TrackedKey { number, hash: self.hashes[key], owners: Vec::new() };
-                self.outcome.followed.push(tracked);
+                self.outcome.tracked.push(tracked);
             }
-            self.outcome.followed[key].owners.push(self.owners.get(key).copied());
+            self.outcome.tracked[key].owners.push(self.owners.get(key).copied());
         }
     }
 }

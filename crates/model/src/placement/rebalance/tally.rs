@@ -105,7 +105,7 @@ impl Tally {
             n_between_old: self.n_between_old,
             flows,
             n_flows,
-            meanwhile: self.migration_source(change, n_moved),
+            migration_source: self.migration_source(change, n_moved),
             duration: Tick(bits.div_ceil(u64::from(setup.mbit_per_s.max(1)))),
             busiest: busiest.map(|load| (load.node.id, load.n_sent >= load.n_received)),
             handovers: Vec::new(),

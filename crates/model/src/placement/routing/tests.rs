@@ -11,7 +11,7 @@ fn hops_without_moves_match_the_closed_form() {
     let check = |route, n_nodes, hops_milli: u32| {
         let outcome = run(&Routing { route, n_nodes, requests_per_s: 500, ..NO_MOVES });
         assert!(outcome.total.hops_milli().abs_diff(hops_milli) <= 4, "{route:?} {n_nodes} {:?}", outcome.total);
-        assert_eq!((outcome.total.n_wrong, outcome.n_moves), (0, 0));
+        assert_eq!((outcome.total.n_misrouted, outcome.n_moves), (0, 0));
     };
     check(Route::Client, 10, 1_000);
     check(Route::Tier, 10, 2_000);
@@ -44,10 +44,10 @@ fn misrouting_rate_matches_the_closed_form() {
 fn requests_are_misrouted_only_around_the_moves() {
     let outcome = run(&Routing::DEFAULT);
     assert_eq!(outcome.n_moves, 60, "thirty a minute for two minutes");
-    assert_eq!(outcome.between(0, MOVES_FROM_S).n_wrong, 0);
-    assert!(outcome.between(MOVES_FROM_S, MOVES_TO_S).n_wrong > 0);
+    assert_eq!(outcome.between(0, MOVES_FROM_S).n_misrouted, 0);
+    assert!(outcome.between(MOVES_FROM_S, MOVES_TO_S).n_misrouted > 0);
     let last = MOVES_TO_S + u32::from(Routing::DEFAULT.refresh_s);
-    assert_eq!(outcome.between(last, DURATION_S).n_wrong, 0, "by then every table has been refreshed");
+    assert_eq!(outcome.between(last, DURATION_S).n_misrouted, 0, "by then every table has been refreshed");
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn misrouting_costs_one_hop_two_hops_or_the_request() {
     assert_eq!((forward.total.n_failed, redirect.total.n_failed), (0, 0));
     assert!(forward.by_hops[2] > 0 && forward.by_hops[1] + forward.by_hops[2] < forward.total.n_requests);
     assert!(redirect.by_hops[3] > 0 && redirect.by_hops[2] == 0);
-    assert_eq!((error.total.n_failed, error.by_hops[2]), (error.total.n_wrong, 0));
+    assert_eq!((error.total.n_failed, error.by_hops[2]), (error.total.n_misrouted, 0));
     assert!(error.total.n_failed > 0);
     assert!(error.n_table_reads > forward.n_table_reads);
 }
@@ -65,7 +65,7 @@ fn misrouting_costs_one_hop_two_hops_or_the_request() {
 #[test]
 fn redirects_correct_a_table_but_forwarding_does_not() {
     let n_misrouted = |on_wrong_node| {
-        run(&Routing { route: Route::Tier, on_wrong_node, requests_per_s: 500, ..Routing::DEFAULT }).total.n_wrong
+        run(&Routing { route: Route::Tier, on_wrong_node, requests_per_s: 500, ..Routing::DEFAULT }).total.n_misrouted
     };
     assert!(n_misrouted(OnWrongNode::Redirect) * 10 < n_misrouted(OnWrongNode::Forward));
     assert!(
@@ -78,7 +78,7 @@ fn redirects_correct_a_table_but_forwarding_does_not() {
 fn notified_tables_are_almost_never_stale() {
     let notified = run(&Routing { refresh_s: 0, ..Routing::DEFAULT });
     let polled = run(&Routing { refresh_s: 30, ..Routing::DEFAULT });
-    assert!(notified.total.n_wrong * 50 < polled.total.n_wrong, "{:?} {:?}", notified.total, polled.total);
+    assert!(notified.total.n_misrouted * 50 < polled.total.n_misrouted, "{:?} {:?}", notified.total, polled.total);
     assert_eq!(notified.n_table_reads, 60 * 50, "each of fifty clients is notified of each of sixty moves");
 }
 
@@ -106,16 +106,16 @@ proptest! {
     #[test]
     fn every_request_arrives_or_fails(settings in any_settings()) {
         let outcome = run(&settings);
-        let RoutingStats { n_requests, n_hops, n_wrong, n_failed } = outcome.total;
+        let RoutingStats { n_requests, n_hops, n_misrouted, n_failed } = outcome.total;
         prop_assert_eq!(n_requests, u32::from(settings.requests_per_s) * DURATION_S);
         prop_assert_eq!(outcome.by_hops.iter().sum::<u32>() + n_failed, n_requests);
-        prop_assert!(n_failed <= n_wrong && n_wrong <= n_requests);
-        prop_assert_eq!(n_failed > 0, n_wrong > 0 && settings.on_wrong_node == OnWrongNode::Error);
+        prop_assert!(n_failed <= n_misrouted && n_misrouted <= n_requests);
+        prop_assert_eq!(n_failed > 0, n_misrouted > 0 && settings.on_wrong_node == OnWrongNode::Error);
         prop_assert!(n_hops >= n_requests - n_failed);
     }
 
     #[test]
     fn no_request_is_misrouted_without_moves(settings in any_settings()) {
-        prop_assert_eq!(run(&Routing { moves_per_min: 0, ..settings }).total.n_wrong, 0);
+        prop_assert_eq!(run(&Routing { moves_per_min: 0, ..settings }).total.n_misrouted, 0);
     }
 }

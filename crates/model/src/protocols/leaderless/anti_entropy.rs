@@ -22,7 +22,7 @@ impl Handlers<'_> {
         {
             // Jitter the first exchange, so that replicas are not synchronised.
             let start = Tick(period.0 / 2 + out.draw(period.0));
-            out.background(start, Timer::Compare);
+            out.background(start, Timer::AntiEntropy);
         }
     }
 
@@ -60,7 +60,7 @@ impl Handlers<'_> {
             out.send(peer, Message::Digest { keys: digests(replica) });
         }
         if let Some(period) = self.anti_entropy {
-            out.background(period, Timer::Compare);
+            out.background(period, Timer::AntiEntropy);
         }
     }
 

@@ -59,7 +59,7 @@ impl Handlers<'_> {
         });
         out.background(self.timeout, Timer::GiveUp(op));
         if self.has_hints {
-            out.background(self.hint_after, Timer::StandIns(op));
+            out.background(self.hint_after, Timer::SloppyQuorum(op));
         }
         match &request.action {
             Command::Write(value) => self.store_value(replica, op, value.clone(), None, out),
@@ -177,7 +177,7 @@ impl Handlers<'_> {
 
         let dot = Dot { replica: self.vector_entry(me), counter };
         let stamp = Stamp { clock: out.clock, replica: me };
-        let version = Version { value, op, dot, past: task.context, stamp, tally: None };
+        let version = Version { value, op, dot, past: task.context, stamp, counter: None };
         task.context.insert(dot);
         task.phase = Phase::Storing;
 
@@ -331,11 +331,11 @@ impl Handlers<'_> {
         for (i, owner) in (0..).zip(missing) {
             match self.fallback(me, i, candidates) {
                 Some(by) if by != me => {
-                    out.note(Note::AsksStandIn { owner, by, key });
-                    out.send(by, Message::Keep { task: op, owner, key, versions: versions.clone() });
+                    out.note(Note::UsesFallback { owner, by, key });
+                    out.send(by, Message::StoreHint { task: op, owner, key, versions: versions.clone() });
                 }
                 by => {
-                    out.note(Note::StandsIn { owner, key });
+                    out.note(Note::StoresHint { owner, key });
                     replica.store_hint(owner, key, versions.clone());
                     if by == Some(me) {
                         self.on_ack(replica, op, owner, me, out);

@@ -107,7 +107,7 @@ impl<'a> Handlers<'a> {
             Message::Repair { key, versions } => {
                 replica.absorb(*key, versions, self, out);
             }
-            Message::Keep { task, owner, key, versions } => {
+            Message::StoreHint { task, owner, key, versions } => {
                 replica.store_hint(*owner, *key, versions.clone());
                 out.send(from, Message::Kept { task: *task, owner: *owner, key: *key });
             }
@@ -124,9 +124,9 @@ impl<'a> Handlers<'a> {
     pub fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Leaderless>) {
         match timer {
             Timer::GiveUp(op) => self.give_up(replica, op, out),
-            Timer::StandIns(op) => self.use_fallbacks(replica, op, out),
+            Timer::SloppyQuorum(op) => self.use_fallbacks(replica, op, out),
             Timer::HandOff => self.hand_off(replica, out),
-            Timer::Compare => self.start_anti_entropy(replica, out),
+            Timer::AntiEntropy => self.start_anti_entropy(replica, out),
         }
     }
 

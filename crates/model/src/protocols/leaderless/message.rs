@@ -35,8 +35,7 @@ pub enum Message {
         versions: Versions,
     },
     /// Hinted write: asks a fallback to store it for `owner`.
-    #[doc(alias = "StoreHint")]
-    Keep {
+    StoreHint {
         task: OpId,
         owner: u8,
         key: ShortStr,
@@ -114,14 +113,12 @@ pub enum Note {
         w: u8,
     },
     /// The coordinator stores a hint for `owner` itself.
-    #[doc(alias = "StoresHint")]
-    StandsIn {
+    StoresHint {
         owner: u8,
         key: ShortStr,
     },
     /// The coordinator asks the fallback replica `by` to store a hint for `owner`.
-    #[doc(alias = "UsesFallback")]
-    AsksStandIn {
+    UsesFallback {
         owner: u8,
         by: u8,
         key: ShortStr,
@@ -144,7 +141,9 @@ impl fmt::Display for Message {
             Message::Fetch { key, .. } => write!(f, "Fetch {key}"),
             Message::Fetched { key, versions, .. } => write!(f, "Fetched {key}={}", Values(versions)),
             Message::Repair { key, versions } => write!(f, "Repair {key}={}", Values(versions)),
-            Message::Keep { owner, key, versions, .. } => write!(f, "Keep {key}={} for r{owner}", Values(versions)),
+            Message::StoreHint { owner, key, versions, .. } => {
+                write!(f, "Keep {key}={} for r{owner}", Values(versions))
+            }
             Message::Kept { owner, key, .. } => write!(f, "Kept {key} for r{owner}"),
             Message::HandOff { key, versions, .. } => write!(f, "HandOff {key}={}", Values(versions)),
             Message::HandedOff { key, .. } => write!(f, "HandedOff {key}"),
@@ -167,8 +166,8 @@ impl fmt::Display for Note {
             Note::Repairs { key, replica } => write!(f, "repairs {key} on r{replica}"),
             Note::WritesBack { key, values } => write!(f, "writes {key}={} back before it answers", Values(values)),
             Note::IsHeld { key, values, w } => write!(f, "knows {key}={} on W={w} and answers", Values(values)),
-            Note::StandsIn { owner, key } => write!(f, "keeps {key} for r{owner} itself"),
-            Note::AsksStandIn { owner, by, key } => write!(f, "asks r{by} to keep {key} for r{owner}"),
+            Note::StoresHint { owner, key } => write!(f, "keeps {key} for r{owner} itself"),
+            Note::UsesFallback { owner, by, key } => write!(f, "asks r{by} to keep {key} for r{owner}"),
             Note::HandedOver { owner, key } => write!(f, "has handed {key} over to r{owner}"),
             Note::KeepsSiblings { key, values } => write!(f, "holds siblings of {key}: {}", Values(values)),
         }

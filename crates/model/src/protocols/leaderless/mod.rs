@@ -105,14 +105,12 @@ struct Hint {
 pub enum Timer {
     /// The coordinator's quorum timeout.
     GiveUp(OpId),
-    /// Sloppy quorum: time to contact fallback replicas.
-    #[doc(alias = "SloppyQuorum")]
-    StandIns(OpId),
+    /// Time to contact fallback replicas.
+    SloppyQuorum(OpId),
     /// Time to attempt hinted handoff.
     HandOff,
-    /// Anti-entropy: time for the next exchange.
-    #[doc(alias = "AntiEntropy")]
-    Compare,
+    /// Time for the next exchange.
+    AntiEntropy,
 }
 
 impl Leaderless {
@@ -237,7 +235,7 @@ impl Protocol for Leaderless {
 
     fn leg(message: &Message) -> Leg {
         match message {
-            Message::Store { .. } | Message::Repair { .. } | Message::Keep { .. } | Message::HandOff { .. } => {
+            Message::Store { .. } | Message::Repair { .. } | Message::StoreHint { .. } | Message::HandOff { .. } => {
                 Leg::Write
             }
             Message::Stored { .. } | Message::Kept { .. } | Message::HandedOff { .. } => Leg::Ack,

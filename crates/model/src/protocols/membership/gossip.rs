@@ -52,7 +52,7 @@ impl Membership {
         }
 
         if state != known.state {
-            out.note(Note::Believes { about, state, source: (from != replica.id).then_some(from) });
+            out.note(Note::StateChanged { about, state, source: (from != replica.id).then_some(from) });
         }
         let member = replica.set_state(about, state, out.clock);
         member.incarnation = incarnation;
@@ -79,7 +79,7 @@ impl Membership {
     fn start_suspicion_timer(&self, replica: &Replica, swim: &Swim, about: u8, out: &mut Outbox<Self>) {
         let member = &replica.members[usize::from(about)];
         let left = Tick(self.suspicion_end(member, swim).0.saturating_sub(out.clock.0));
-        out.background(left, Timer::Verdict { about, alarm: member.timer_epoch });
+        out.background(left, Timer::SuspicionTimeout { about, alarm: member.timer_epoch });
     }
 
     /// Returns the local time at which a suspect is declared dead.
@@ -91,13 +91,13 @@ impl Membership {
     /// Returns the number of confirmations that reduce the suspicion timeout to its minimum, or 0 if the cluster is too
     /// small.
     fn n_expected_confirmations(&self, swim: &Swim) -> u8 {
-        let n_expected = swim.patience.saturating_sub(2);
+        let n_expected = swim.suspicion_multiplier.saturating_sub(2);
         if self.n.saturating_sub(2) < n_expected { 0 } else { n_expected }
     }
 
     /// Declares a node dead after a suspicion or heartbeat timeout.
     pub(super) fn declare_dead(&self, replica: &mut Replica, about: u8, out: &mut Outbox<Self>) {
-        out.note(Note::Believes { about, state: State::Dead, source: None });
+        out.note(Note::StateChanged { about, state: State::Dead, source: None });
         let from = replica.id;
         let incarnation = replica.set_state(about, State::Dead, out.clock).incarnation;
         replica.queue_broadcast(MembershipUpdate { about, state: State::Dead, incarnation, from });
@@ -111,7 +111,7 @@ impl Membership {
         }
         if update.incarnation >= replica.incarnation {
             replica.incarnation = update.incarnation.saturating_add(1);
-            out.note(Note::Objects { accuser: update.from, incarnation: replica.incarnation });
+            out.note(Note::Refutes { accuser: update.from, incarnation: replica.incarnation });
         }
         self.broadcast_alive(replica);
     }
@@ -131,7 +131,7 @@ impl Membership {
             let member = &replica.members[usize::from(*peer)];
             member.state != State::Dead || out.clock < member.since + GOSSIP_TO_THE_DEAD
         };
-        let receivers = sample(out.peers().filter(is_target).collect(), swim.n_told.into(), out);
+        let receivers = sample(out.peers().filter(is_target).collect(), swim.fanout.into(), out);
         for peer in receivers {
             let updates = self.piggyback(replica);
             if !updates.is_empty() {

@@ -28,8 +28,8 @@ impl HeartbeatStats {
 impl Membership {
     /// Sends a heartbeat to every peer.
     pub(super) fn send_heartbeats(&self, out: &mut Outbox<Self>) {
-        out.background(self.interval, Timer::Beat);
-        out.peers().for_each(|peer| out.send(peer, Message::Beat));
+        out.background(self.interval, Timer::Heartbeat);
+        out.peers().for_each(|peer| out.send(peer, Message::Heartbeat));
     }
 
     /// Starts monitoring every peer, allowing one extra interval for its first heartbeat.
@@ -43,7 +43,7 @@ impl Membership {
     pub(super) fn on_heartbeat(&self, replica: &mut Replica, from: u8, out: &mut Outbox<Self>) {
         let previous = replica.members[usize::from(from)].state;
         if previous == State::Dead {
-            out.note(Note::Believes { about: from, state: State::Alive, source: None });
+            out.note(Note::StateChanged { about: from, state: State::Alive, source: None });
         }
 
         let clock = out.clock;
@@ -63,10 +63,10 @@ impl Membership {
         let member = &replica.members[usize::from(about)];
         let HeartbeatStats { n, sum, squares, .. } = member.heartbeats;
         let limit = match self.detector {
-            Detector::TimeOut(limit) => limit,
+            Detector::Timeout(limit) => limit,
             Detector::Accrual { intervals, .. } => phi_timeout(replica.accrual_threshold, intervals, (n, sum, squares)),
             Detector::Swim(_) => return,
         };
-        out.background(limit + grace, Timer::Verdict { about, alarm: member.timer_epoch });
+        out.background(limit + grace, Timer::SuspicionTimeout { about, alarm: member.timer_epoch });
     }
 }

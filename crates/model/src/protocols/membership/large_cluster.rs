@@ -131,7 +131,7 @@ impl CrashRun<'_> {
             probe_offset: below(trials.interval.0),
         };
         let nodes: Vec<Node> = (1..trials.n).map(node).collect();
-        let min_suspicion = shortest_suspicion(trials.swim.patience, trials.n, trials.interval);
+        let min_suspicion = shortest_suspicion(trials.swim.suspicion_multiplier, trials.n, trials.interval);
         let stages = [Tick::ZERO; 3];
         let queue = BinaryHeap::new();
         let mut run = CrashRun { trials, nodes, rng, queue, n_queued: 0, min_suspicion, n_dead: 0, stages };
@@ -188,7 +188,7 @@ impl CrashRun<'_> {
     }
 
     fn suspect(&mut self, at_node: usize, accuser: u16, at: u64) {
-        let n_expected = usize::from(self.trials.swim.patience.saturating_sub(2)).min(ACCUSERS_MAX - 1);
+        let n_expected = usize::from(self.trials.swim.suspicion_multiplier.saturating_sub(2)).min(ACCUSERS_MAX - 1);
         let n_expected = if self.nodes.len() - 1 < n_expected { 0 } else { n_expected };
         let node = &mut self.nodes[at_node];
         let is_known = node.accusers[..node.n_accusers].contains(&accuser);
@@ -244,7 +244,7 @@ impl CrashRun<'_> {
     fn gossip(&mut self, at_node: usize, at: u64) {
         // The retransmit limit is four per decimal digit of the cluster size.
         let n_transmits_max = 4 * (self.trials.n.ilog10() + 1);
-        for _ in 0..self.trials.swim.n_told {
+        for _ in 0..self.trials.swim.fanout {
             let Some(update) = self.nodes[at_node].broadcast else { return };
             // Drawing the sender itself represents a message wasted on the crashed node.
             let receiver = self.below(self.nodes.len() as u64) as usize;

@@ -18,17 +18,15 @@ pub enum Message {
         number: u32,
         news: Rc<[MembershipUpdate]>,
     },
-    /// PingReq: asks the receiver to probe `about` on the sender's behalf.
-    #[doc(alias = "PingReq")]
-    Try {
+    /// Asks the receiver to probe `about` on the sender's behalf.
+    PingReq {
         number: u32,
         about: u8,
         news: Rc<[MembershipUpdate]>,
     },
     Gossip(Rc<[MembershipUpdate]>),
     /// Heartbeat, for the detectors other than SWIM.
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
 }
 
 /// A gossiped update of one node's status.
@@ -45,24 +43,21 @@ pub struct MembershipUpdate {
 /// A node's observation or decision, for the event log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// Indirect probe: the direct probe timed out, so the helpers were asked.
-    #[doc(alias = "IndirectProbe")]
-    AsksHelpers { about: u8, helpers: Vec<u8> },
+    /// The direct probe timed out, so the helpers were asked.
+    IndirectProbe { about: u8, helpers: Vec<u8> },
     /// State change in the node's view. `source` is the update's originator, or `None` for the node itself.
-    #[doc(alias = "StateChanged")]
-    Believes { about: u8, state: State, source: Option<u8> },
+    StateChanged { about: u8, state: State, source: Option<u8> },
     /// Refutation: the node learnt that it is considered suspect or dead, and announces that it is alive.
-    #[doc(alias = "Refutes")]
-    Objects { accuser: u8, incarnation: u16 },
+    Refutes { accuser: u8, incarnation: u16 },
 }
 
 impl Message {
     /// Returns the piggybacked updates.
     pub fn updates(&self) -> &[MembershipUpdate] {
         match self {
-            Message::Ping { news, .. } | Message::Ack { news, .. } | Message::Try { news, .. } => news,
+            Message::Ping { news, .. } | Message::Ack { news, .. } | Message::PingReq { news, .. } => news,
             Message::Gossip(news) => news,
-            Message::Beat => &[],
+            Message::Heartbeat => &[],
         }
     }
 }
@@ -73,8 +68,8 @@ impl fmt::Display for Message {
         match self {
             Message::Ping { .. } => f.write_str("Ping"),
             Message::Ack { .. } => f.write_str("Ack"),
-            Message::Try { about, .. } => write!(f, "Try r{about}"),
-            Message::Beat => f.write_str("Heartbeat"),
+            Message::PingReq { about, .. } => write!(f, "Try r{about}"),
+            Message::Heartbeat => f.write_str("Heartbeat"),
             Message::Gossip(news) => {
                 f.write_str("News")?;
                 news.iter()
@@ -105,23 +100,23 @@ impl fmt::Display for State {
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Note::AsksHelpers { about, helpers } => {
+            Note::IndirectProbe { about, helpers } => {
                 write!(f, "gets no answer from r{about}, and asks")?;
                 for (nth, helper) in helpers.iter().enumerate() {
                     write!(f, "{} r{helper}", if nth == 0 { "" } else { "," })?;
                 }
                 f.write_str(" to try")
             }
-            Note::Believes { about, state: State::Alive, .. } => write!(f, "hears that r{about} is alive"),
-            Note::Believes { about, state: State::Suspected, source: None } => write!(f, "suspects r{about}"),
-            Note::Believes { about, state: State::Dead, source: None } => write!(f, "declares r{about} dead"),
-            Note::Believes { about, state: State::Suspected, source: Some(other) } => {
+            Note::StateChanged { about, state: State::Alive, .. } => write!(f, "hears that r{about} is alive"),
+            Note::StateChanged { about, state: State::Suspected, source: None } => write!(f, "suspects r{about}"),
+            Note::StateChanged { about, state: State::Dead, source: None } => write!(f, "declares r{about} dead"),
+            Note::StateChanged { about, state: State::Suspected, source: Some(other) } => {
                 write!(f, "hears that r{other} suspects r{about}")
             }
-            Note::Believes { about, state: State::Dead, source: Some(other) } => {
+            Note::StateChanged { about, state: State::Dead, source: Some(other) } => {
                 write!(f, "hears that r{other} declared r{about} dead")
             }
-            Note::Objects { accuser, incarnation } => {
+            Note::Refutes { accuser, incarnation } => {
                 write!(f, "hears what r{accuser} says, and objects: alive, number {incarnation}")
             }
         }

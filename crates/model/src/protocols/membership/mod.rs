@@ -51,8 +51,7 @@ pub struct Membership {
 pub enum Detector {
     Swim(Swim),
     /// All-to-all heartbeats. A node is declared dead after this much silence.
-    #[doc(alias = "Timeout")]
-    TimeOut(Tick),
+    Timeout(Tick),
     /// All-to-all heartbeats. A node is declared dead when φ reaches this threshold.
     Accrual {
         phi: u8,
@@ -67,20 +66,24 @@ pub struct Swim {
     pub timeout: Tick,
     /// Number of indirect probes.
     pub n_helpers: u8,
-    /// Suspicion multiplier: a suspicion lasts at least this many intervals, and longer with more than ten nodes.
-    #[doc(alias = "suspicion_multiplier")]
-    pub patience: u8,
+    /// A suspicion lasts at least this many intervals, and longer with more than ten nodes.
+    pub suspicion_multiplier: u8,
     /// Gossip interval.
     pub gossip: Tick,
     /// Gossip fan-out: the number of nodes contacted per interval.
-    #[doc(alias = "fanout")]
-    pub n_told: u8,
+    pub fanout: u8,
 }
 
 impl Default for Swim {
     /// Returns memberlist's LAN defaults.
     fn default() -> Swim {
-        Swim { timeout: Tick::from_millis(500), n_helpers: 3, patience: 4, gossip: Tick::from_millis(200), n_told: 3 }
+        Swim {
+            timeout: Tick::from_millis(500),
+            n_helpers: 3,
+            suspicion_multiplier: 4,
+            gossip: Tick::from_millis(200),
+            fanout: 3,
+        }
     }
 }
 
@@ -152,17 +155,14 @@ pub enum Timer {
     /// Time to probe the next node.
     Probe,
     /// Probe timeout for the ping with this sequence number.
-    #[doc(alias = "ProbeTimeout")]
-    Late(u32),
+    ProbeTimeout(u32),
     /// Time to gossip.
     Gossip,
     /// Suspicion or heartbeat timeout for the node `about`. It is ignored if `alarm` is no longer that member's timer
     /// epoch.
-    #[doc(alias = "SuspicionTimeout")]
-    Verdict { about: u8, alarm: u32 },
+    SuspicionTimeout { about: u8, alarm: u32 },
     /// Time to send heartbeats.
-    #[doc(alias = "Heartbeat")]
-    Beat,
+    Heartbeat,
 }
 
 impl Membership {
@@ -191,7 +191,7 @@ impl Membership {
 
     /// Returns the minimum suspicion timeout.
     fn min_suspicion_timeout(&self, swim: &Swim) -> Tick {
-        shortest_suspicion(swim.patience, self.n.into(), self.interval)
+        shortest_suspicion(swim.suspicion_multiplier, self.n.into(), self.interval)
     }
 }
 
@@ -244,7 +244,7 @@ impl Protocol for Membership {
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let first = Tick(out.draw(self.interval.0));
         let Detector::Swim(swim) = self.detector else {
-            out.background(first, Timer::Beat);
+            out.background(first, Timer::Heartbeat);
             return self.start_monitoring(replica, out);
         };
         out.background(first, Timer::Probe);
@@ -268,20 +268,22 @@ impl Protocol for Membership {
                 out.send(from, Message::Ack { number: *number, news });
             }
             Message::Ack { number, .. } => self.on_ack(replica, *number, out),
-            Message::Try { number, about, .. } => self.relay(replica, from, (*number, *about), out),
-            Message::Gossip(_) | Message::Beat => {}
+            Message::PingReq { number, about, .. } => self.relay(replica, from, (*number, *about), out),
+            Message::Gossip(_) | Message::Heartbeat => {}
         }
     }
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, &self.detector) {
-            (Timer::Verdict { about, alarm }, _) if replica.members[usize::from(about)].timer_epoch == alarm => {
+            (Timer::SuspicionTimeout { about, alarm }, _)
+                if replica.members[usize::from(about)].timer_epoch == alarm =>
+            {
                 self.declare_dead(replica, about, out);
             }
             (Timer::Probe, Detector::Swim(swim)) => self.probe_next(replica, swim, out),
-            (Timer::Late(number), Detector::Swim(swim)) => self.probe_indirectly(replica, swim, number, out),
+            (Timer::ProbeTimeout(number), Detector::Swim(swim)) => self.probe_indirectly(replica, swim, number, out),
             (Timer::Gossip, Detector::Swim(swim)) => self.gossip(replica, swim, out),
-            (Timer::Beat, _) => self.send_heartbeats(out),
+            (Timer::Heartbeat, _) => self.send_heartbeats(out),
             _ => {}
         }
     }
@@ -291,7 +293,7 @@ impl Protocol for Membership {
     }
 
     fn is_routine(message: &Message) -> bool {
-        !matches!(message, Message::Try { .. })
+        !matches!(message, Message::PingReq { .. })
     }
 
     fn leg(message: &Message) -> Leg {

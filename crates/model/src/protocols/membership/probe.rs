@@ -47,7 +47,7 @@ impl Membership {
         let news = self.piggyback_for(replica, target);
         out.send(target, Message::Ping { number, news });
         if swim.timeout < self.interval {
-            out.background(swim.timeout, Timer::Late(number));
+            out.background(swim.timeout, Timer::ProbeTimeout(number));
         }
     }
 
@@ -87,9 +87,9 @@ impl Membership {
         }
         for helper in &helpers {
             let news = self.piggyback(replica);
-            out.send(*helper, Message::Try { number, about, news });
+            out.send(*helper, Message::PingReq { number, about, news });
         }
-        out.note(Note::AsksHelpers { about, helpers });
+        out.note(Note::IndirectProbe { about, helpers });
     }
 
     /// Probes `about` on behalf of another node.

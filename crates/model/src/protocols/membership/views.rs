@@ -50,11 +50,9 @@ pub struct MembershipViews {
     pub n: u8,
     /// All state changes in time order.
     pub changes: Vec<StateChange>,
-    #[doc(alias = "crashes")]
-    pub deaths: Vec<CrashDetection>,
+    pub crashes: Vec<CrashDetection>,
     /// The first false positive for each node.
-    #[doc(alias = "false_positives")]
-    pub alarms: Vec<FalsePositive>,
+    pub false_positives: Vec<FalsePositive>,
     /// Number of times that a node's own probe made it suspect a live node.
     pub n_false_suspicions: u32,
 }
@@ -66,14 +64,14 @@ impl MembershipViews {
         let mut views = MembershipViews { n: trace.n_replicas, ..MembershipViews::default() };
         let mut builder = ViewTracker { matrix: vec![State::Alive; n * n], is_up: vec![true; n], n };
         for event in &trace.events {
-            match event.what {
-                EventKind::Step(step) => match trace.steps[usize::from(step)].deed {
+            match event.kind {
+                EventKind::Step(step) => match trace.steps[usize::from(step)].action {
                     Action::Crash(replica) => builder.crash(replica, event.at, &mut views),
                     Action::Restart(replica) => builder.restart(replica, &mut views),
                     _ => continue,
                 },
                 EventKind::Noted { replica, note } => match trace.notes[note as usize] {
-                    Note::Believes { about, state, source } => {
+                    Note::StateChanged { about, state, source } => {
                         let is_own = source.is_none();
                         let is_false = state == State::Suspected && builder.is_up[usize::from(about)];
                         views.n_false_suspicions += u32::from(is_own && is_false);
@@ -100,7 +98,7 @@ impl MembershipViews {
 
     /// Returns whether every permanent crash was detected by all live nodes, or `None` if there was no such crash.
     pub fn is_complete(&self) -> Option<bool> {
-        let mut permanent = self.deaths.iter().filter(|crash| !crash.is_over).peekable();
+        let mut permanent = self.crashes.iter().filter(|crash| !crash.is_over).peekable();
         permanent.peek()?;
         Some(permanent.all(|crash| crash.known.is_some()))
     }
@@ -118,7 +116,7 @@ impl ViewTracker {
         let Some(is_up @ true) = self.is_up.get_mut(usize::from(replica)) else { return };
         *is_up = false;
         let undetected = CrashDetection { replica, at, suspected: None, declared: None, known: None, is_over: false };
-        views.deaths.push(undetected);
+        views.crashes.push(undetected);
         // A crash erases the node's view.
         for about in 0..self.n as u8 {
             if self.matrix[usize::from(replica) * self.n + usize::from(about)] != State::Alive {
@@ -130,7 +128,7 @@ impl ViewTracker {
     fn restart(&mut self, replica: u8, views: &mut MembershipViews) {
         if let Some(is_up) = self.is_up.get_mut(usize::from(replica)) {
             *is_up = true;
-            let crashes = views.deaths.iter_mut().filter(|crash| crash.replica == replica);
+            let crashes = views.crashes.iter_mut().filter(|crash| crash.replica == replica);
             crashes.for_each(|crash| crash.is_over = true);
         }
     }
@@ -139,15 +137,15 @@ impl ViewTracker {
         let StateChange { at, replica, about, state, .. } = change;
         self.matrix[usize::from(replica) * self.n + usize::from(about)] = state;
         views.changes.push(change);
-        let is_first = views.alarms.iter().all(|false_positive| false_positive.about != about);
+        let is_first = views.false_positives.iter().all(|false_positive| false_positive.about != about);
         if state == State::Dead && self.is_up[usize::from(about)] && is_first {
-            views.alarms.push(FalsePositive { at, about, by: replica });
+            views.false_positives.push(FalsePositive { at, about, by: replica });
         }
     }
 
     /// Updates the detection times of each ongoing crash.
     fn update_detections(&self, at: Tick, views: &mut MembershipViews) {
-        for crash in views.deaths.iter_mut().filter(|crash| !crash.is_over) {
+        for crash in views.crashes.iter_mut().filter(|crash| !crash.is_over) {
             let dead = usize::from(crash.replica);
             let states = || (0..self.n).filter(|it| self.is_up[*it]).map(|it| self.matrix[it * self.n + dead]);
             let most = states().max();

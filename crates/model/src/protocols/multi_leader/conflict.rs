@@ -76,14 +76,14 @@ impl MultiLeader {
             dot,
             past: base.past,
             stamp: Stamp { clock, replica: dot.replica },
-            tally: counter.map(Rc::new),
+            counter: counter.map(Rc::new),
         }
     }
 
     /// Applies a local write and replicates it.
     fn apply(&self, replica: &mut Replica, entry: Entry, out: &mut Outbox<Self>) {
         let Entry { key, version } = &entry;
-        out.note(Note::Takes { key: *key, version: version.clone(), conflicts: self.conflicts });
+        out.note(Note::Accepts { key: *key, version: version.clone(), conflicts: self.conflicts });
         replica.item(*key).own = version.vector();
         self.absorb(replica, *key, version, out);
         let me = replica.id;
@@ -106,7 +106,7 @@ impl MultiLeader {
         {
             past.join(&chosen.vector());
             value = Some(chosen.value.clone());
-            counter = chosen.tally.as_deref().copied();
+            counter = chosen.counter.as_deref().copied();
         }
         if matches!(request.action, Command::Write(_)) {
             past.join(&request.context);
@@ -194,8 +194,8 @@ impl MultiLeader {
 /// Merges the versions' counters, if all have one and share a base write.
 fn merged_counter(versions: &[Version]) -> Option<CounterCrdt> {
     let (first, others) = versions.split_first()?;
-    let first = first.tally.as_deref().copied();
-    others.iter().fold(first, |sum, version| sum?.merge(version.tally.as_deref()?))
+    let first = first.counter.as_deref().copied();
+    others.iter().fold(first, |sum, version| sum?.merge(version.counter.as_deref()?))
 }
 
 /// Returns the union of the values, if all are strings or sets.

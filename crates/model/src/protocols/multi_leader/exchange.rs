@@ -67,7 +67,7 @@ impl MultiLeader {
         } else if entry.origin() == replica {
             HopKind::Leader
         } else {
-            HopKind::Onwards
+            HopKind::Forwarded
         }
     }
 

@@ -17,22 +17,21 @@ pub struct Loss {
     pub at: Tick,
     pub lost: OpId,
     /// The write that won.
-    #[doc(alias = "winner")]
-    pub kept: OpId,
+    pub winner: OpId,
 }
 
 /// Returns the lost writes in time order.
 pub fn losses(trace: &Trace<MultiLeader>) -> Vec<Loss> {
     let mut losses = Vec::new();
     for event in &trace.events {
-        let EventKind::Noted { replica, note } = event.what else { continue };
+        let EventKind::Noted { replica, note } = event.kind else { continue };
         let Note::Drops { key, kept, dropped } = &trace.notes[note as usize] else { continue };
         let is_superseded = trace.notes[..note as usize].iter().any(|note| match note {
-            Note::Takes { key: other, version, .. } => other == key && version.replaces(dropped),
+            Note::Accepts { key: other, version, .. } => other == key && version.replaces(dropped),
             _ => false,
         });
         if replica == dropped.dot.replica && !is_superseded {
-            losses.push(Loss { at: event.at, lost: dropped.op, kept: kept.op });
+            losses.push(Loss { at: event.at, lost: dropped.op, winner: kept.op });
         }
     }
     losses

@@ -28,16 +28,14 @@ pub enum HopKind {
     /// From the leader that accepted the write to another leader.
     Leader,
     /// Forwarded by an intermediate leader.
-    #[doc(alias = "Forwarded")]
-    Onwards,
+    Forwarded,
 }
 
 /// A replica's decision, for the event log.
 #[derive(Clone, Debug)]
 pub enum Note {
     /// The leader accepted a local write, with this version metadata.
-    #[doc(alias = "Accepts")]
-    Takes {
+    Accepts {
         key: ShortStr,
         version: Version,
         conflicts: Conflicts,
@@ -79,7 +77,7 @@ impl fmt::Display for Message {
                 match way {
                     HopKind::Follower => write!(f, "Append {key}={value}"),
                     HopKind::Leader => write!(f, "Update {key}={value}"),
-                    HopKind::Onwards => write!(f, "Update {key}={value} of r{}", dot.replica),
+                    HopKind::Forwarded => write!(f, "Update {key}={value} of r{}", dot.replica),
                 }
             }
             Message::Updated { upto, way: HopKind::Follower } => write!(f, "Appended {upto}"),
@@ -91,7 +89,7 @@ impl fmt::Display for Message {
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Note::Takes { key, version, conflicts } => {
+            Note::Accepts { key, version, conflicts } => {
                 let verb = if *conflicts == Conflicts::LastWriteWins { "stamped" } else { "as" };
                 write!(f, "takes {key}={} {verb} {}", version.value, version.metadata(*conflicts))
             }

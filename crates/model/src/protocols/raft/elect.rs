@@ -19,7 +19,7 @@ impl Raft {
     }
 
     fn timeout_of(&self, timer_id: u64) -> Tick {
-        let (min, max) = self.timeout;
+        let (min, max) = self.election_timeout;
         Tick(min.0 + timer_id % ((max - min).0 + 1))
     }
 
@@ -30,7 +30,7 @@ impl Raft {
         let timer_id = out.draw(u64::MAX) + 1;
         if replica.election_timer != timer_id {
             replica.election_timer = timer_id;
-            out.background(self.timeout_of(timer_id), Timer::Stand(timer_id));
+            out.background(self.timeout_of(timer_id), Timer::ElectionTimeout(timer_id));
         }
     }
 
@@ -48,11 +48,11 @@ impl Raft {
             return self.become_candidate(replica, out);
         }
         let term = replica.term.saturating_add(1);
-        replica.role = Role::Wondering { sure: 1 << replica.id };
+        replica.role = Role::PreCandidate { pre_votes: 1 << replica.id };
         self.reset_election_timer(replica, out);
-        out.note(Note::Wonders { term });
+        out.note(Note::PreVote { term });
         let last = replica.log.last();
-        out.peers().for_each(|peer| out.send(peer, Message::Would { term, last }));
+        out.peers().for_each(|peer| out.send(peer, Message::PreVote { term, last }));
         self.tally_votes(replica, out);
     }
 
@@ -62,23 +62,25 @@ impl Raft {
         replica.voted_for = Some(replica.id);
         replica.role = Role::Candidate { votes: 1 << replica.id };
         self.reset_election_timer(replica, out);
-        out.note(Note::Stands { term });
+        out.note(Note::BecomesCandidate { term });
         let last = replica.log.last();
-        out.peers().for_each(|peer| out.send(peer, Message::Ask { term, last }));
+        out.peers().for_each(|peer| out.send(peer, Message::RequestVote { term, last }));
         self.tally_votes(replica, out);
     }
 
     /// Advances a pre-candidate or candidate once it has a quorum of votes.
     fn tally_votes(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         match replica.role {
-            Role::Wondering { sure } if sure.count_ones() >= self.quorum_size() => self.become_candidate(replica, out),
+            Role::PreCandidate { pre_votes } if pre_votes.count_ones() >= self.quorum_size() => {
+                self.become_candidate(replica, out)
+            }
             Role::Candidate { votes } if votes.count_ones() >= self.quorum_size() => self.become_leader(replica, out),
             _ => {}
         }
     }
 
     pub(super) fn become_leader(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        let progress = Progress { held: 0, next: replica.log.len() + 1, sent: 0 };
+        let progress = Progress { match_index: 0, next_index: replica.log.len() + 1, sent: 0 };
         replica.role = Role::Leader { followers: vec![progress; usize::from(self.n)] };
         replica.election_timer = 0;
         out.lead(replica.term);
@@ -125,12 +127,12 @@ impl Raft {
                 out.note(Note::Votes { candidate: from, term });
             }
         }
-        out.send(from, Message::Vote { term: replica.term, is_yes: rejection.is_none() });
+        out.send(from, Message::RequestVoteReply { term: replica.term, is_yes: rejection.is_none() });
     }
 
     /// Returns whether the server is the leader, or has heard from one within the minimum election timeout.
     fn hears_leader(&self, replica: &Replica, now: Tick) -> bool {
-        let is_recent = |heard: Tick| now.0.saturating_sub(heard.0) < self.timeout.0.0;
+        let is_recent = |heard: Tick| now.0.saturating_sub(heard.0) < self.election_timeout.0.0;
         replica.is_leader() || replica.last_leader_contact.is_some_and(is_recent)
     }
 
@@ -149,7 +151,7 @@ impl Raft {
         if let Some(candidate) = replica.voted_for.filter(|vote| *vote != candidate && term == replica.term) {
             return Some(VoteRejection::HasVoted { candidate });
         }
-        (self.rules.has(SafetyRule::NewestLog) && candidate_last < own)
+        (self.rules.has(SafetyRule::ElectionRestriction) && candidate_last < own)
             .then_some(VoteRejection::NewerLog { own, theirs: candidate_last })
     }
 
@@ -188,7 +190,7 @@ impl Raft {
         if let Some(rejection) = rejection {
             out.note(Note::Refuses { candidate: from, why: rejection });
         }
-        out.send(from, Message::Sure { term: replica.term, is_yes: rejection.is_none() });
+        out.send(from, Message::PreVoteReply { term: replica.term, is_yes: rejection.is_none() });
     }
 
     pub(super) fn on_pre_vote_reply(
@@ -200,10 +202,10 @@ impl Raft {
         out: &mut Outbox<Self>,
     ) {
         self.observe_term(replica, term, out);
-        if let Role::Wondering { sure } = &mut replica.role
+        if let Role::PreCandidate { pre_votes } = &mut replica.role
             && is_yes
         {
-            *sure |= 1 << from;
+            *pre_votes |= 1 << from;
             self.tally_votes(replica, out);
         }
     }

@@ -15,8 +15,7 @@ pub struct Entry {
     pub op: OpId,
     pub client: u8,
     /// The leader that accepted the request, and that responds to the client.
-    #[doc(alias = "accepted_by")]
-    pub taken_by: u8,
+    pub accepted_by: u8,
     pub key: ShortStr,
     pub is_read: bool,
     /// The key's new value; `None` for a read or a declined withdrawal.

@@ -7,32 +7,25 @@ use super::with_logs::NOBODY;
 use super::{Entry, LogPosition};
 use crate::protocol::Request;
 
-/// A message between servers. The variants' names are part of the released API, so each one documents its name in the
-/// paper.
+/// A message between servers. The variants have the names that the paper gives them.
 #[derive(Clone, Debug)]
 pub enum Message {
     /// A client request, forwarded to the leader.
     Forward(Rc<Request>),
-    /// PreVote: asks whether the receiver would vote for the sender in `term`, given its last log position.
-    #[doc(alias = "PreVote")]
-    Would { term: u16, last: LogPosition },
+    /// Asks whether the receiver would vote for the sender in `term`, given its last log position.
+    PreVote { term: u16, last: LogPosition },
     /// PreVote reply, with the responder's term.
-    #[doc(alias = "PreVoteReply")]
-    Sure { term: u16, is_yes: bool },
-    /// RequestVote: asks for a vote in `term`, given the candidate's last log position.
-    #[doc(alias = "RequestVote")]
-    Ask { term: u16, last: LogPosition },
+    PreVoteReply { term: u16, is_yes: bool },
+    /// Asks for a vote in `term`, given the candidate's last log position.
+    RequestVote { term: u16, last: LogPosition },
     /// RequestVote reply, with the responder's term.
-    #[doc(alias = "RequestVoteReply")]
-    Vote { term: u16, is_yes: bool },
+    RequestVoteReply { term: u16, is_yes: bool },
     /// AppendEntries. `before` is `prevLogTerm` and `prevLogIndex`, and `committed` is `leaderCommit`. Without entries
     /// it is a heartbeat.
-    #[doc(alias = "AppendEntries")]
-    Append { term: u16, before: LogPosition, entries: Rc<[Entry]>, committed: u32 },
+    AppendEntries { term: u16, before: LogPosition, entries: Rc<[Entry]>, committed: u32 },
     /// AppendEntries reply. On success, the logs match up to `upto`. On rejection, `upto` is the highest index at which
     /// they might match.
-    #[doc(alias = "AppendEntriesReply")]
-    Appended { term: u16, upto: u32, reply: AppendResult },
+    AppendEntriesReply { term: u16, upto: u32, reply: AppendResult },
 }
 
 /// A follower's result for AppendEntries.
@@ -40,8 +33,7 @@ pub enum Message {
 pub enum AppendResult {
     Stored,
     /// Heartbeat acknowledged: there were no entries.
-    #[doc(alias = "Heartbeat")]
-    Heard,
+    Heartbeat,
     /// Rejected: the term is stale, or the consistency check failed.
     Refused,
 }
@@ -50,13 +42,11 @@ pub enum AppendResult {
 #[derive(Clone, Debug)]
 pub enum Note {
     /// The server started a PreVote round.
-    #[doc(alias = "PreVote")]
-    Wonders {
+    PreVote {
         term: u16,
     },
     /// The server became a candidate.
-    #[doc(alias = "BecomesCandidate")]
-    Stands {
+    BecomesCandidate {
         term: u16,
     },
     Votes {
@@ -68,8 +58,7 @@ pub enum Note {
         why: VoteRejection,
     },
     /// The leader appended an entry.
-    #[doc(alias = "Appends")]
-    Takes {
+    Appends {
         entry: Entry,
         index: u32,
     },
@@ -131,18 +120,18 @@ impl fmt::Display for Message {
         let answer = |is_yes: bool| if is_yes { "yes" } else { "no" };
         match self {
             Message::Forward(request) => write!(f, "Forward {}", request.action.describe(request.key)),
-            Message::Would { term, .. } => write!(f, "PreVote for term {term}"),
-            Message::Sure { is_yes, .. } => write!(f, "PreVoted {}", answer(*is_yes)),
-            Message::Ask { term, .. } => write!(f, "RequestVote for term {term}"),
-            Message::Vote { is_yes, .. } => write!(f, "Vote {}", answer(*is_yes)),
-            Message::Append { entries, .. } => match &**entries {
+            Message::PreVote { term, .. } => write!(f, "PreVote for term {term}"),
+            Message::PreVoteReply { is_yes, .. } => write!(f, "PreVoted {}", answer(*is_yes)),
+            Message::RequestVote { term, .. } => write!(f, "RequestVote for term {term}"),
+            Message::RequestVoteReply { is_yes, .. } => write!(f, "Vote {}", answer(*is_yes)),
+            Message::AppendEntries { entries, .. } => match &**entries {
                 [] => f.write_str("Heartbeat"),
                 [entry] => write!(f, "AppendEntries {}", entry.text()),
                 [entry, more @ ..] => write!(f, "AppendEntries {} and {} more", entry.text(), more.len()),
             },
-            Message::Appended { upto, reply, .. } => match reply {
+            Message::AppendEntriesReply { upto, reply, .. } => match reply {
                 AppendResult::Stored => write!(f, "Appended {upto}"),
-                AppendResult::Heard => f.write_str("Heard"),
+                AppendResult::Heartbeat => f.write_str("Heard"),
                 AppendResult::Refused => f.write_str("Refused"),
             },
         }
@@ -152,11 +141,13 @@ impl fmt::Display for Message {
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Note::Wonders { term } => write!(f, "hears no leader, and asks who would vote for it in term {term}"),
-            Note::Stands { term } => write!(f, "hears no leader, and stands for election in term {term}"),
+            Note::PreVote { term } => write!(f, "hears no leader, and asks who would vote for it in term {term}"),
+            Note::BecomesCandidate { term } => write!(f, "hears no leader, and stands for election in term {term}"),
             Note::Votes { candidate, term } => write!(f, "votes for r{candidate} in term {term}"),
             Note::Refuses { candidate, why } => write!(f, "does not vote for r{candidate}: {why}"),
-            Note::Takes { entry, index } => write!(f, "writes {} as entry {index}, term {}", entry.text(), entry.term),
+            Note::Appends { entry, index } => {
+                write!(f, "writes {} as entry {index}, term {}", entry.text(), entry.term)
+            }
             Note::Commits { entry, index, n_holders } => {
                 write!(f, "commits {}, entry {index}: held by {n_holders}", entry.text())
             }

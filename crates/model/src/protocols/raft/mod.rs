@@ -54,8 +54,7 @@ pub struct Raft {
     /// Heartbeat interval. With 0, a leader sends only one heartbeat, when it is elected.
     pub heartbeat: Tick,
     /// Election timeout, drawn uniformly between this minimum and maximum.
-    #[doc(alias = "election_timeout")]
-    pub timeout: (Tick, Tick),
+    pub election_timeout: (Tick, Tick),
     pub rules: SafetyRules,
     /// Whether a server runs a PreVote round before incrementing its term.
     pub has_pre_vote: bool,
@@ -76,7 +75,7 @@ pub struct Replica {
     /// Durable: whether it has been up before.
     has_started: bool,
     role: Role,
-    /// `commitIndex`: the number of entries known to be committed.
+    /// The number of entries known to be committed.
     commit_index: u32,
     /// Id of the current election timer, or 0 for none. Each reset replaces it.
     election_timer: u64,
@@ -92,10 +91,9 @@ pub enum Role {
     Follower {
         leader: Option<u8>,
     },
-    /// Pre-candidate: running a PreVote round. `sure` is the bitmask of servers that granted a pre-vote.
-    #[doc(alias = "PreCandidate")]
-    Wondering {
-        sure: u32,
+    /// Running a PreVote round. `pre_votes` is the bitmask of servers that granted a pre-vote.
+    PreCandidate {
+        pre_votes: u32,
     },
     /// Candidate, with the bitmask of servers that granted their vote.
     Candidate {
@@ -110,12 +108,10 @@ pub enum Role {
 /// A leader's view of one follower's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// `matchIndex`: the highest index known to be replicated on the follower.
-    #[doc(alias = "matchIndex")]
-    pub held: u32,
-    /// `nextIndex`: the index of the next entry to send.
-    #[doc(alias = "nextIndex")]
-    pub next: u32,
+    /// The highest index known to be replicated on the follower.
+    pub match_index: u32,
+    /// The index of the next entry to send.
+    pub next_index: u32,
     /// Index of the last entry sent.
     pub sent: u32,
 }
@@ -124,11 +120,9 @@ pub struct Progress {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Election timer, with its id. It is ignored if it has been reset since.
-    #[doc(alias = "ElectionTimeout")]
-    Stand(u64),
+    ElectionTimeout(u64),
     /// Heartbeat timer of the leader of this term.
-    #[doc(alias = "Heartbeat")]
-    Beat(u16),
+    Heartbeat(u16),
 }
 
 impl Raft {
@@ -138,7 +132,7 @@ impl Raft {
         Raft {
             n,
             heartbeat: Tick::from_millis(50),
-            timeout: (Tick::from_millis(150), Tick::from_millis(300)),
+            election_timeout: (Tick::from_millis(150), Tick::from_millis(300)),
             rules: SafetyRules::ALL,
             has_pre_vote: false,
             bystander: None,
@@ -156,7 +150,6 @@ impl Raft {
     }
 
     /// Returns the quorum size, which includes the candidate or leader itself.
-    #[doc(alias = "quorum")]
     pub fn quorum_size(&self) -> u32 {
         if self.rules.has(SafetyRule::Majority) { u32::from(self.n) / 2 + 1 } else { 1 }
     }
@@ -167,7 +160,7 @@ impl Raft {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count() as u32;
         let may_win = |candidate: &&Replica| {
             let may_vote = |(voter, _): &&(Replica, bool)| {
-                voter.log.last() <= candidate.log.last() || !self.rules.has(SafetyRule::NewestLog)
+                voter.log.last() <= candidate.log.last() || !self.rules.has(SafetyRule::ElectionRestriction)
             };
             n_up < self.quorum_size() && replicas.iter().filter(may_vote).count() as u32 >= self.quorum_size()
         };
@@ -182,8 +175,7 @@ impl Replica {
     }
 
     /// Returns the commit index.
-    #[doc(alias = "commit_index")]
-    pub fn n_committed(&self) -> u32 {
+    pub fn commit_index(&self) -> u32 {
         self.commit_index
     }
 
@@ -286,14 +278,16 @@ impl Protocol for Raft {
             Message::Forward(request) if replica.is_leader() => self.append_request(replica, request, out),
             // Forward it once a leader is known.
             Message::Forward(request) => replica.queued.push(Request::clone(request)),
-            Message::Would { term, last } => self.on_pre_vote(replica, from, *term, *last, out),
-            Message::Sure { term, is_yes } => self.on_pre_vote_reply(replica, from, *term, *is_yes, out),
-            Message::Ask { term, last } => self.on_request_vote(replica, from, *term, *last, out),
-            Message::Vote { term, is_yes } => self.on_request_vote_reply(replica, from, *term, *is_yes, out),
-            Message::Append { term, before, entries, committed } => {
+            Message::PreVote { term, last } => self.on_pre_vote(replica, from, *term, *last, out),
+            Message::PreVoteReply { term, is_yes } => self.on_pre_vote_reply(replica, from, *term, *is_yes, out),
+            Message::RequestVote { term, last } => self.on_request_vote(replica, from, *term, *last, out),
+            Message::RequestVoteReply { term, is_yes } => {
+                self.on_request_vote_reply(replica, from, *term, *is_yes, out)
+            }
+            Message::AppendEntries { term, before, entries, committed } => {
                 self.on_append_entries(replica, from, (*term, *before), entries, *committed, out);
             }
-            Message::Appended { term, upto, reply } => {
+            Message::AppendEntriesReply { term, upto, reply } => {
                 self.on_append_entries_reply(replica, from, *term, (*upto, *reply), out);
             }
         }
@@ -301,11 +295,11 @@ impl Protocol for Raft {
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
         match timer {
-            Timer::Stand(election_timer) if election_timer == replica.election_timer => {
+            Timer::ElectionTimeout(election_timer) if election_timer == replica.election_timer => {
                 self.on_election_timeout(replica, out)
             }
-            Timer::Beat(term) if term == replica.term && replica.is_leader() => self.send_heartbeats(replica, out),
-            Timer::Stand(_) | Timer::Beat(_) => {}
+            Timer::Heartbeat(term) if term == replica.term && replica.is_leader() => self.send_heartbeats(replica, out),
+            Timer::ElectionTimeout(_) | Timer::Heartbeat(_) => {}
         }
     }
 
@@ -321,29 +315,29 @@ impl Protocol for Raft {
         replica.election_timer = 0;
         replica.last_leader_contact = None;
         replica.queued.clear();
-        if !self.rules.has(SafetyRule::KeepVote) {
+        if !self.rules.has(SafetyRule::PersistVote) {
             replica.term = 0;
             replica.voted_for = None;
         }
-        if !self.rules.has(SafetyRule::KeepLog) {
+        if !self.rules.has(SafetyRule::PersistLog) {
             replica.log.truncate(0);
         }
     }
 
     fn is_routine(message: &Message) -> bool {
         match message {
-            Message::Append { entries, .. } => entries.is_empty(),
-            Message::Appended { reply, .. } => *reply == AppendResult::Heard,
+            Message::AppendEntries { entries, .. } => entries.is_empty(),
+            Message::AppendEntriesReply { reply, .. } => *reply == AppendResult::Heartbeat,
             _ => false,
         }
     }
 
     fn leg(message: &Message) -> Leg {
         match message {
-            Message::Forward(_) | Message::Append { .. } => Leg::Write,
-            Message::Appended { .. } => Leg::Ack,
-            Message::Would { .. } | Message::Ask { .. } => Leg::Read,
-            Message::Sure { .. } | Message::Vote { .. } => Leg::Reply,
+            Message::Forward(_) | Message::AppendEntries { .. } => Leg::Write,
+            Message::AppendEntriesReply { .. } => Leg::Ack,
+            Message::PreVote { .. } | Message::RequestVote { .. } => Leg::Read,
+            Message::PreVoteReply { .. } | Message::RequestVoteReply { .. } => Leg::Reply,
         }
     }
 
@@ -387,17 +381,17 @@ impl Protocol for Raft {
         hash_pair(u32::from(*term) << 16 | u32::from(*id) << 8 | encode_id(*voted_for), *commit_index);
         hash_pair(log.len(), (queued.len() as u32) << 3 | flags);
         for entry in log.entries() {
-            hash_pair(u32::from(entry.term) << 8 | u32::from(entry.taken_by), entry.op.0);
+            hash_pair(u32::from(entry.term) << 8 | u32::from(entry.accepted_by), entry.op.0);
         }
         queued.iter().for_each(|request| hash_pair(0, request.op.0));
         // The numbers 0 to 3 tell the roles apart.
         match role {
             Role::Follower { leader } => hash_pair(0, encode_id(*leader)),
-            Role::Wondering { sure } => hash_pair(1, *sure),
+            Role::PreCandidate { pre_votes } => hash_pair(1, *pre_votes),
             Role::Candidate { votes } => hash_pair(2, *votes),
             Role::Leader { followers } => followers.iter().for_each(|it| {
-                hash_pair(3, it.held);
-                hash_pair(it.next, it.sent);
+                hash_pair(3, it.match_index);
+                hash_pair(it.next_index, it.sent);
             }),
         }
         Some(hash.finalize())

@@ -19,18 +19,18 @@ impl Raft {
         let found = replica.log.read(key, replica.log.len());
         let value = action.apply(found.as_ref().map(|found| &found.value));
         let term = replica.term;
-        let taken_by = replica.id;
+        let accepted_by = replica.id;
         let is_read = !action.is_write();
-        let entry = Entry { term, op, client, taken_by, key, is_read, value };
+        let entry = Entry { term, op, client, accepted_by, key, is_read, value };
         replica.log.push(&entry);
         let index = replica.log.len();
-        out.note(Note::Takes { entry, index });
+        out.note(Note::Appends { entry, index });
         if !self.rules.has(SafetyRule::CommitFirst) {
             self.respond(replica, index, out);
         }
         for peer in out.peers() {
             let Role::Leader { followers } = &replica.role else { return };
-            if followers[usize::from(peer)].next == index {
+            if followers[usize::from(peer)].next_index == index {
                 self.send_append_entries(replica, peer, out);
             }
         }
@@ -41,18 +41,18 @@ impl Raft {
     pub(super) fn send_heartbeats(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         out.peers().for_each(|peer| self.send_append_entries(replica, peer, out));
         if self.heartbeat > Tick::ZERO {
-            out.background(self.heartbeat, Timer::Beat(replica.term));
+            out.background(self.heartbeat, Timer::Heartbeat(replica.term));
         }
     }
 
     fn send_append_entries(&self, replica: &mut Replica, peer: u8, out: &mut Outbox<Self>) {
         let Role::Leader { followers } = &mut replica.role else { return };
-        let Progress { next, sent, .. } = &mut followers[usize::from(peer)];
-        let next = *next;
+        let Progress { next_index, sent, .. } = &mut followers[usize::from(peer)];
+        let next_index = *next_index;
         *sent = replica.log.len();
-        let before = replica.log.position(next - 1).unwrap_or_else(|| replica.log.last());
-        let entries = replica.log.share_from(next);
-        out.send(peer, Message::Append { term: replica.term, before, entries, committed: replica.commit_index });
+        let before = replica.log.position(next_index - 1).unwrap_or_else(|| replica.log.last());
+        let entries = replica.log.share_from(next_index);
+        out.send(peer, Message::AppendEntries { term: replica.term, before, entries, committed: replica.commit_index });
     }
 
     pub(super) fn on_append_entries(
@@ -66,23 +66,24 @@ impl Raft {
     ) {
         self.observe_term(replica, term, out);
         if term < replica.term {
-            let refused = Message::Appended { term: replica.term, upto: 0, reply: AppendResult::Refused };
+            let refused = Message::AppendEntriesReply { term: replica.term, upto: 0, reply: AppendResult::Refused };
             return out.send(from, refused);
         }
         self.become_follower(replica, from, out);
 
-        let is_consistent = replica.log.position(before.index) == Some(before) || !self.rules.has(SafetyRule::Matching);
+        let is_consistent =
+            replica.log.position(before.index) == Some(before) || !self.rules.has(SafetyRule::LogMatching);
         if !is_consistent {
             let upto = replica.log.len().min(before.index - 1);
-            return out.send(from, Message::Appended { term, upto, reply: AppendResult::Refused });
+            return out.send(from, Message::AppendEntriesReply { term, upto, reply: AppendResult::Refused });
         }
 
         append_entries(replica, from, before.index, entries, out);
         let upto = before.index + entries.len() as u32;
         replica.commit_index = replica.commit_index.max(committed.min(upto)).min(replica.log.len());
 
-        let reply = if entries.is_empty() { AppendResult::Heard } else { AppendResult::Stored };
-        out.send(from, Message::Appended { term, upto, reply });
+        let reply = if entries.is_empty() { AppendResult::Heartbeat } else { AppendResult::Stored };
+        out.send(from, Message::AppendEntriesReply { term, upto, reply });
     }
 
     /// Accepts the leader of the current term and forwards any queued requests to it.
@@ -119,14 +120,14 @@ impl Raft {
         let progress = &mut followers[usize::from(from)];
         if reply == AppendResult::Refused {
             // Decrement nextIndex by at least one, so that the logs eventually match.
-            progress.next = (upto + 1).min(progress.next - 1).max(1);
+            progress.next_index = (upto + 1).min(progress.next_index - 1).max(1);
             return self.send_append_entries(replica, from, out);
         }
 
-        progress.held = progress.held.max(upto);
-        progress.next = progress.held.min(last_index) + 1;
+        progress.match_index = progress.match_index.max(upto);
+        progress.next_index = progress.match_index.min(last_index) + 1;
         // Entries in flight are not resent before the next heartbeat.
-        if progress.next <= last_index && progress.sent < last_index {
+        if progress.next_index <= last_index && progress.sent < last_index {
             self.send_append_entries(replica, from, out);
         }
         self.advance_commit_index(replica, out);
@@ -138,7 +139,8 @@ impl Raft {
         let entries = replica.log.entries();
         let old_commit_index = replica.commit_index;
         // The leader stores every entry, but its own `Progress` is never updated.
-        let n_holders = |index: u32| 1 + followers.iter().filter(|follower| follower.held >= index).count() as u32;
+        let n_holders =
+            |index: u32| 1 + followers.iter().filter(|follower| follower.match_index >= index).count() as u32;
         let mut replicated = old_commit_index;
         while replicated < replica.log.len() && n_holders(replicated + 1) >= self.quorum_size() {
             replicated += 1;
@@ -158,7 +160,7 @@ impl Raft {
     /// Responds to the client of an entry, if this server accepted the request.
     fn respond(&self, replica: &Replica, index: u32, out: &mut Outbox<Self>) {
         let entry = &replica.log.entries()[index as usize - 1];
-        if entry.taken_by == replica.id {
+        if entry.accepted_by == replica.id {
             let answer =
                 Answer { op: entry.op, outcome: replica.log.outcome(index), context: VersionVector::default() };
             out.answer(entry.client, answer);

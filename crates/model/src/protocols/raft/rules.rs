@@ -3,21 +3,17 @@
 /// A safety rule. Each variant cites its source in the Raft paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SafetyRule {
-    /// Election restriction: a server votes only for a candidate whose log is at least as up to date as its own
+    /// A server votes only for a candidate whose log is at least as up to date as its own
     /// (§5.4.1).
-    #[doc(alias = "ElectionRestriction")]
-    NewestLog,
+    ElectionRestriction,
     /// A client gets a response only after its entry is committed (§5.3).
     CommitFirst,
     /// The log is persistent (Figure 2).
-    #[doc(alias = "PersistLog")]
-    KeepLog,
+    PersistLog,
     /// The current term and the vote are persistent (Figure 2).
-    #[doc(alias = "PersistVote")]
-    KeepVote,
+    PersistVote,
     /// Consistency check: a follower appends only after an entry that matches the leader's (§5.3).
-    #[doc(alias = "LogMatching")]
-    Matching,
+    LogMatching,
     /// Elections and commits require a majority (§5.2).
     Majority,
     /// A leader commits by counting replicas only for entries of its own term (§5.4.2).
@@ -38,11 +34,11 @@ pub struct SafetyRules {
 
 impl SafetyRule {
     pub const ALL: [SafetyRule; 7] = [
-        SafetyRule::NewestLog,
+        SafetyRule::ElectionRestriction,
         SafetyRule::CommitFirst,
-        SafetyRule::KeepLog,
-        SafetyRule::KeepVote,
-        SafetyRule::Matching,
+        SafetyRule::PersistLog,
+        SafetyRule::PersistVote,
+        SafetyRule::LogMatching,
         SafetyRule::Majority,
         SafetyRule::OwnTerm,
     ];

@@ -78,11 +78,11 @@ impl Job for Trials {
 /// Returns the scenario for a seed.
 pub fn steps(seed: u32, n_replicas: u8) -> Vec<Step> {
     let key: ShortStr = "x".parse().unwrap_or_else(|_| unreachable!("`x` is a valid key"));
-    let request = |client, action| Action::Ask(ClientRequest { client, replica: None, key, action: Some(action) });
+    let request = |client, action| Action::Request(ClientRequest { client, replica: None, key, action: Some(action) });
     let increments = (0..N_CLIENTS).map(|client| {
         let at = Tick(10_000 + WRITES_EVERY.0 / u64::from(N_CLIENTS) * u64::from(client));
         let repeat = Some(Repeat { until: END, every: WRITES_EVERY });
-        Step { at, repeat, deed: request(client, crate::history::Command::Increment(1)) }
+        Step { at, repeat, action: request(client, crate::history::Command::Increment(1)) }
     });
     let mut steps: Vec<Step> = increments.chain(faults(seed.into(), n_replicas)).collect();
     steps.push(Step::once(LAST_READ, request(0, crate::history::Command::Read)));
@@ -92,7 +92,7 @@ pub fn steps(seed: u32, n_replicas: u8) -> Vec<Step> {
 /// Returns whether an acknowledged write is missing from the log of every live server.
 pub fn has_lost(run: &Run<Raft>) -> bool {
     let acked =
-        run.trace.operations.iter().filter(|operation| operation.action.is_write() && operation.outcome.is_done());
+        run.trace.operations.iter().filter(|operation| operation.command.is_write() && operation.outcome.is_done());
     let mut is_in_a_log = vec![false; run.trace.operations.len()];
     let logs = run.replicas.iter().filter(|(_, is_up)| *is_up);
     logs.flat_map(|(replica, _)| replica.entries()).for_each(|entry| is_in_a_log[entry.op.0 as usize] = true);

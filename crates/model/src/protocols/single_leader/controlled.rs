@@ -10,7 +10,7 @@
 //! A follower's ping timeout stands in for the leader's session timeout at the controller. The first member to suspect
 //! a leader that has crashed or is cut off from the controller is elected.
 //!
-//! Only a [`World`](crate::world::World) has a controller. The model checkers keep the majority vote.
+//! Only a [`Simulator`](crate::world::Simulator) has a controller. The model checkers keep the majority vote.
 //!
 //! Not modelled: preferred leaders, and Kafka 4's eligible leader replicas.
 

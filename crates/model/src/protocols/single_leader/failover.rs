@@ -2,8 +2,9 @@
 //!
 //! 1. Followers ping the leader. A follower whose ping times out *suspects* the leader, possibly wrongly: a slow leader
 //!    is indistinguishable from a dead one.
-//! 2. That follower runs an election for a new term, asking all others for their log position (`Canvass`, `Position`).
-//!    It promotes the most up-to-date replica (`Promote`), which loses the least data. Ties go to the lowest id.
+//! 2. That follower runs an election for a new term, asking all others for their log position (`RequestPosition`,
+//!    `Position`). It promotes the most up-to-date replica (`Promote`), which loses the least data. Ties go to the
+//!    lowest id.
 //! 3. The new leader announces itself (`NewLeader`) until all have acknowledged, and requests then go to it.
 //!
 //! With `majority`, an election needs replies from more than half of all replicas, and each replica replies to one
@@ -100,7 +101,7 @@ impl SingleLeader {
             if term.leader != replica.id {
                 out.send(term.leader, Message::Ping { term, number });
             }
-            out.background(timeout, Timer::Unanswered(number));
+            out.background(timeout, Timer::PingTimeout(number));
         }
         out.background(ping, Timer::Ping);
     }
@@ -123,14 +124,14 @@ impl SingleLeader {
         }
     }
 
-    /// Replies to a `Ping` or `Canvass`.
+    /// Replies to a `Ping` or `RequestPosition`.
     pub(super) fn answer_inquiry(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match message {
             Message::Ping { term, .. } if self.reject_if_stale(replica, from, *term, out) => {}
             Message::Ping { number, .. } if replica.leader_state.is_some() => {
                 out.send(from, Message::Pong { number: *number });
             }
-            Message::Canvass { number } => self.on_canvass(replica, from, *number, out),
+            Message::RequestPosition { number } => self.on_request_position(replica, from, *number, out),
             _ => {}
         }
     }
@@ -163,13 +164,13 @@ impl SingleLeader {
             Election { term: number, suspected, answered, best: replica.id, best_log: self.log_position(replica) };
         replica.election = Some(election);
         out.note(Note::AsksAll);
-        out.peers().for_each(|peer| out.send(peer, Message::Canvass { number }));
-        out.background(timeout, Timer::Count(number));
+        out.peers().for_each(|peer| out.send(peer, Message::RequestPosition { number }));
+        out.background(timeout, Timer::ElectionTimeout(number));
         self.elect_if_all_answered(replica, out);
     }
 
     /// Replies to an election for term `proposed` with this replica's log position, unless a rule forbids taking part.
-    fn on_canvass(&self, replica: &mut Replica, from: u8, proposed: u16, out: &mut Outbox<Self>) {
+    fn on_request_position(&self, replica: &mut Replica, from: u8, proposed: u16, out: &mut Outbox<Self>) {
         let Some(Failover { majority, fencing, .. }) = self.failover else { return };
         let promised = replica.highest_term().number;
 

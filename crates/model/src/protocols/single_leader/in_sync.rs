@@ -20,7 +20,7 @@ use crate::quorum_system::members;
 use crate::tick::Tick;
 
 /// The timer for an entry's maximum lag. A variant of its own would break users' matches, and pings are numbered from 1.
-pub(super) const LAG_TIMER: Timer = Timer::Unanswered(0);
+pub(super) const LAG_TIMER: Timer = Timer::PingTimeout(0);
 
 /// The replicas that must store a write before it is acknowledged: the `acks` of a Kafka producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,7 +68,7 @@ impl LeaderState {
     /// Returns the highest index that every in-sync follower has, in a log of `len` entries.
     fn high_watermark(&self, leader: u8, len: u32) -> u32 {
         let followers = members(self.in_sync & !(1 << leader));
-        followers.map(|id| self.followers[usize::from(id)].held.unwrap_or(0)).fold(len, u32::min)
+        followers.map(|id| self.followers[usize::from(id)].match_index.unwrap_or(0)).fold(len, u32::min)
     }
 }
 
@@ -122,7 +122,7 @@ impl Replica {
 
         // Until every member has answered a new leader, its high watermark may be below an acknowledged write.
         let needed = leader.high_watermark(self.id, self.log.len()).max(leader.n_inherited);
-        if leader.followers[usize::from(follower)].held >= Some(needed) {
+        if leader.followers[usize::from(follower)].match_index >= Some(needed) {
             self.change_in_sync(leader.in_sync | 1 << follower, out);
         }
     }
@@ -134,7 +134,7 @@ impl SingleLeader {
         let Some((term, index)) = replica.lag_timers.pop_front() else { return };
         let Some(leader) = replica.leader_state_in(term) else { return };
 
-        let lagging = out.peers().filter(|peer| leader.followers[usize::from(*peer)].held < Some(index));
+        let lagging = out.peers().filter(|peer| leader.followers[usize::from(*peer)].match_index < Some(index));
         let remaining = lagging.fold(leader.in_sync, |set, peer| set & !(1 << peer));
         if replica.change_in_sync(remaining, out) {
             return self.respond_to_acked(replica, out);

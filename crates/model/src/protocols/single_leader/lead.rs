@@ -41,8 +41,7 @@ pub struct LeaderState {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Highest index that the follower is known to store.
-    #[doc(alias = "match_index")]
-    pub held: Option<u32>,
+    pub match_index: Option<u32>,
     /// Highest index sent.
     pub sent: u32,
 }
@@ -51,7 +50,7 @@ pub struct Progress {
 #[derive(Clone, Debug)]
 enum QueueItem {
     Request(Request),
-    /// A `Ping` or `Canvass`, with its sender.
+    /// A `Ping` or `RequestPosition`, with its sender.
     Inquiry(u8, Message),
 }
 
@@ -72,7 +71,7 @@ impl SingleLeader {
         self.catch_up(replica, out);
         let match_index = is_first.then_some(0);
         let in_sync = if is_first { (1 << out.n_replicas) - 1 } else { replica.inherited_in_sync() };
-        let progress = Progress { held: match_index, sent: 0 };
+        let progress = Progress { match_index, sent: 0 };
         replica.leader_state = Some(LeaderState::new(false, progress, in_sync, replica.log.len(), out.n_replicas));
         if !is_first {
             self.announce(replica, out);
@@ -124,7 +123,7 @@ impl SingleLeader {
         }
     }
 
-    /// Handles a `Ping` or `Canvass`, which queues if the leader is busy.
+    /// Handles a `Ping` or `RequestPosition`, which queues if the leader is busy.
     pub(super) fn on_inquiry(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
         match replica.leader_state.as_mut().filter(|leader_state| leader_state.is_ready && leader_state.busy.is_some())
         {
@@ -190,7 +189,7 @@ impl SingleLeader {
         let Some(leader_state) = &mut replica.leader_state else { return };
         let n_needed = usize::from(replica.options.min_followers(self.acks).min(self.n - 1));
         let followers = &leader_state.followers;
-        let n_holders = |index: u32| followers.iter().filter(|progress| progress.held >= Some(index)).count();
+        let n_holders = |index: u32| followers.iter().filter(|progress| progress.match_index >= Some(index)).count();
         let is_ready = |index: u32| index <= acknowledgeable && n_holders(index) >= n_needed;
         let n_ready = leader_state.pending.iter().take_while(|pending| is_ready(pending.index)).count();
         for PendingWrite { index, client, op, key, value, outcome } in leader_state.pending.drain(..n_ready) {

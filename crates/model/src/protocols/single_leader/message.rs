@@ -40,11 +40,10 @@ pub enum Message {
         number: u32,
     },
     /// Election request: asks for the receiver's log position, for the term with this number.
-    #[doc(alias = "RequestPosition")]
-    Canvass {
+    RequestPosition {
         number: u16,
     },
-    /// The reply to `Canvass`: the log's last term and length.
+    /// The reply to `RequestPosition`: the log's last term and length.
     Position {
         number: u16,
         last: Option<Term>,
@@ -199,7 +198,7 @@ impl fmt::Display for Message {
             Message::Appended { upto, .. } => write!(f, "Appended {upto}"),
             Message::Ping { .. } => f.write_str("Ping"),
             Message::Pong { .. } => f.write_str("Pong"),
-            Message::Canvass { .. } => f.write_str("Canvass"),
+            Message::RequestPosition { .. } => f.write_str("Canvass"),
             Message::Position { len, .. } => write!(f, "Position {len}"),
             Message::Promote { .. } => f.write_str("Promote"),
             Message::NewLeader { is_new: true, .. } => f.write_str("NewLeader"),

@@ -132,11 +132,9 @@ pub enum Timer {
     /// Time to ping the leader.
     Ping,
     /// Timeout of the ping with this sequence number or, with 0, of an entry's [maximum lag](InSyncRules::max_lag).
-    #[doc(alias = "PingTimeout")]
-    Unanswered(u32),
+    PingTimeout(u32),
     /// Time to count the replies to the election for this term.
-    #[doc(alias = "ElectionTimeout")]
-    Count(u16),
+    ElectionTimeout(u16),
     /// The backoff after a failed election has elapsed. Holds the number of pings sent before it.
     TryAgain(u32),
 }
@@ -235,7 +233,7 @@ impl Protocol for SingleLeader {
             Message::Forward { request, n_hops } => self.route_request(replica, request, *n_hops, out),
             Message::Append { term, first, entries } => self.on_append(replica, from, *term, *first, entries, out),
             Message::Appended { term, upto } => self.on_appended(replica, from, *term, *upto, out),
-            Message::Ping { .. } | Message::Canvass { .. } => self.on_inquiry(replica, from, message, out),
+            Message::Ping { .. } | Message::RequestPosition { .. } => self.on_inquiry(replica, from, message, out),
             Message::Pong { number } => replica.on_pong(from, *number),
             Message::Position { number, last, len } => self.on_position(replica, from, *number, (*last, *len), out),
             Message::Promote { number } => self.on_promote(replica, *number, out),
@@ -254,8 +252,8 @@ impl Protocol for SingleLeader {
             Timer::Ready(term) => self.on_ready(replica, term, out),
             Timer::Ping => self.ping(replica, out),
             in_sync::LAG_TIMER => self.on_lag_timer(replica, out),
-            Timer::Unanswered(number) => self.on_unanswered(replica, number, out),
-            Timer::Count(number) => self.on_count(replica, number, out),
+            Timer::PingTimeout(number) => self.on_unanswered(replica, number, out),
+            Timer::ElectionTimeout(number) => self.on_count(replica, number, out),
             Timer::TryAgain(n_pings) => self.try_again(replica, n_pings, out),
         }
     }
@@ -279,7 +277,7 @@ impl Protocol for SingleLeader {
                 Leg::Write
             }
             Message::Appended { .. } | Message::Stale { .. } => Leg::Ack,
-            Message::Ping { .. } | Message::Canvass { .. } => Leg::Read,
+            Message::Ping { .. } | Message::RequestPosition { .. } => Leg::Read,
             Message::Pong { .. } | Message::Position { .. } => Leg::Reply,
         }
     }

@@ -27,7 +27,7 @@ impl SingleLeader {
         let Some(leader_state) = &mut replica.leader_state else { return };
         for peer in out.peers() {
             let progress = &mut leader_state.followers[usize::from(peer)];
-            if progress.held.is_some() && progress.sent + 1 == index {
+            if progress.match_index.is_some() && progress.sent + 1 == index {
                 progress.sent = index;
                 out.send(peer, Message::Append { term, first: index, entries: entries.clone() });
             }
@@ -49,7 +49,8 @@ impl SingleLeader {
     pub(super) fn set_resend_timer(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let len = replica.log.len();
         let Some(leader_state) = &mut replica.leader_state else { return };
-        let is_behind = |peer: u8| leader_state.followers[usize::from(peer)].held.is_none_or(|stored| stored < len);
+        let is_behind =
+            |peer: u8| leader_state.followers[usize::from(peer)].match_index.is_none_or(|stored| stored < len);
         if !leader_state.has_resend_timer && out.peers().any(is_behind) {
             leader_state.has_resend_timer = true;
             out.background(self.retry, Timer::Resend(replica.term, len));
@@ -63,7 +64,7 @@ impl SingleLeader {
             let Some(leader_state) = replica.leader_state_in(term) else { return };
             leader_state.has_resend_timer = false;
             let progress = &mut leader_state.followers[usize::from(peer)];
-            match progress.held {
+            match progress.match_index {
                 None => self.announce_to(replica, peer, out),
                 Some(stored) if stored < upto => {
                     progress.sent = stored;
@@ -132,8 +133,8 @@ impl SingleLeader {
         let Some(leader_state) = replica.leader_state_in(term) else { return };
 
         let progress = &mut leader_state.followers[usize::from(from)];
-        progress.held = progress.held.max(Some(upto.min(len)));
-        let stored = progress.held.unwrap_or_default();
+        progress.match_index = progress.match_index.max(Some(upto.min(len)));
+        let stored = progress.match_index.unwrap_or_default();
         progress.sent = progress.sent.max(stored);
         if progress.sent < len && progress.sent == stored {
             self.send_batch(replica, from, out);

@@ -90,7 +90,7 @@ impl CapConfig {
         steps.extend(parse_steps(&withdrawals).0);
 
         let this_month = later.into_iter().filter(|step| step.at < from + MONTH);
-        steps.extend(this_month.map(|step| Step::once(LEAD_IN + (step.at - from), step.deed.clone())));
+        steps.extend(this_month.map(|step| Step::once(LEAD_IN + (step.at - from), step.action.clone())));
         write_steps(&steps)
     }
 
@@ -115,13 +115,13 @@ impl CapConfig {
 fn active_faults(steps: &[&Step]) -> Vec<Action> {
     let mut active: Vec<Action> = Vec::new();
     for step in steps {
-        match &step.deed {
+        match &step.action {
             Action::Restart(server) => active.retain(|action| *action != Action::Crash(*server)),
             Action::Heal(Some(links)) => active = after_repair(active, links),
             Action::Heal(None) => active.retain(|action| !matches!(action, Action::Partition(_))),
             Action::Slow(server, by) => {
                 active.retain(|action| !matches!(action, Action::Slow(slow, _) if slow == server));
-                active.extend((*by > Tick::ZERO).then(|| step.deed.clone()));
+                active.extend((*by > Tick::ZERO).then(|| step.action.clone()));
             }
             fault @ (Action::Crash(_) | Action::Partition(_)) if !active.contains(fault) => active.push(fault.clone()),
             _ => {}
@@ -169,7 +169,7 @@ fn since_lead_in(at: Tick) -> Tick {
 }
 
 fn withdrawal_of(operations: &[Operation], client: u8) -> Withdrawal {
-    let operation = operations.iter().find(|it| it.client == client && matches!(it.action, Command::Withdraw(_)));
+    let operation = operations.iter().find(|it| it.client == client && matches!(it.command, Command::Withdraw(_)));
     operation.map_or(Withdrawal::TimedOut(MONTH), withdrawal)
 }
 

@@ -75,7 +75,7 @@ impl QuorumTrace<'_> {
 
         let mut replies: Vec<Vec<Reply>> =
             operations.iter().map(|operation| self.own_reply(operation).into_iter().collect()).collect();
-        for (record, payload) in self.trace.messages() {
+        for (record, payload) in self.trace.messages_with_payloads() {
             if let Some((op, reply)) = self.timely_reply(record, payload) {
                 replies::add(&mut replies[op.0 as usize], reply);
             }
@@ -103,8 +103,8 @@ impl QuorumTrace<'_> {
         let operation = &self.trace.operations[op.0 as usize];
         let arrived = record.ended?;
         let is_fetched = matches!(message, Message::Fetched { .. });
-        let fits_operation = is_fetched != operation.action.is_write();
-        if record.fate != DeliveryStatus::Delivered || !fits_operation || !is_in_time(operation, arrived) {
+        let fits_operation = is_fetched != operation.command.is_write();
+        if record.status != DeliveryStatus::Delivered || !fits_operation || !is_in_time(operation, arrived) {
             return None;
         }
 
@@ -116,7 +116,7 @@ impl QuorumTrace<'_> {
     fn round(&self, operation: &Operation, mut replies: Vec<Reply>, anomaly: Option<&Anomaly>) -> Round {
         // A change in the instant of a request comes after it.
         let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from < operation.invoked).unwrap_or(&self.phases[0]);
-        let is_write = operation.action.is_write();
+        let is_write = operation.command.is_write();
         let size = if is_write { protocol.inner.w } else { protocol.inner.r };
         // Votes or listed sets. Without them, any `size` replicas are a quorum.
         let custom_quorum =
@@ -190,7 +190,7 @@ impl QuorumTrace<'_> {
     }
 
     fn value_of(&self, operation: &Operation) -> String {
-        match &operation.action {
+        match &operation.command {
             Command::Write(value) => value.to_string(),
             Command::Read => self.text(operation.outcome.seen().iter().map(|seen| &seen.value)),
             _ => "update".to_owned(),
@@ -215,7 +215,7 @@ fn is_in_time(operation: &Operation, arrived: Tick) -> bool {
 
 /// Returns whether an operation is a write of `key` that was not refused.
 fn may_change(operation: &Operation, key: ShortStr) -> bool {
-    operation.action.is_write() && operation.key == key && !matches!(operation.outcome, Outcome::Refused { .. })
+    operation.command.is_write() && operation.key == key && !matches!(operation.outcome, Outcome::Refused { .. })
 }
 
 impl Round {
@@ -235,7 +235,7 @@ impl Round {
     }
 
     fn is_read(&self) -> bool {
-        !self.operation.action.is_write()
+        !self.operation.command.is_write()
     }
 
     /// Returns the servers that replied, in order of their names.

@@ -9,7 +9,7 @@ use crate::queueing::{ArrivalRate, BalancingPolicy, Setup, Simulation, Workload}
 const EXAMPLE: Service = Service {
     load: 300,
     servers: 16,
-    work: Tick(40_000),
+    service_time: Tick(40_000),
     timeout: Tick(300_000),
     tries: 3,
     hits_percent: 90,
@@ -30,14 +30,20 @@ fn one_queue_follows_erlangs_formula() {
 fn every_policy_matches_the_queueing_simulator() {
     for (load, servers, workers) in [(300, 16, 1), (160, 2, 4), (850, 8, 5), (1_800, 4, 20), (50, 3, 2)] {
         for balancing in POLICIES {
-            let (n_queues, n_servers, rule) = match balancing {
-                Balancing::SharedQueue => (1, servers * workers, BalancingPolicy::Turns),
-                Balancing::LeastConnections => (servers, workers, BalancingPolicy::Fewest),
-                Balancing::RoundRobin => (servers, workers, BalancingPolicy::Turns),
+            let (n_queues, n_servers, policy) = match balancing {
+                Balancing::SharedQueue => (1, servers * workers, BalancingPolicy::RoundRobin),
+                Balancing::LeastConnections => (servers, workers, BalancingPolicy::LeastConnections),
+                Balancing::RoundRobin => (servers, workers, BalancingPolicy::RoundRobin),
                 Balancing::Random => (servers, workers, BalancingPolicy::Random),
             };
-            let setup =
-                Setup { n_queues, n_servers, rule, service: EXAMPLE.work, n_requests: 1_000_000, ..Setup::DEFAULT };
+            let setup = Setup {
+                n_queues,
+                n_servers,
+                policy,
+                service: EXAMPLE.service_time,
+                n_requests: 1_000_000,
+                ..Setup::DEFAULT
+            };
             let simulated = job::run(Simulation::under(&Workload::new(setup, Some(ArrivalRate::new(load, 1)))));
             let service = Service { load, servers: servers.into(), ..EXAMPLE };
             let fleet = Fleet { workers: workers.into(), balancing, ..Fleet::new(service) };
@@ -63,7 +69,7 @@ fn the_policy_decides_whether_the_example_meets_its_slo() {
 
 #[test]
 fn slow_requests_keep_their_fractional_capacity() {
-    let service = Service { load: 1, servers: 3, work: Tick(2_000_000), timeout: Tick(30_000_000), ..EXAMPLE };
+    let service = Service { load: 1, servers: 3, service_time: Tick(2_000_000), timeout: Tick(30_000_000), ..EXAMPLE };
     let fleet = Fleet::new(service);
     assert!(fleet.load_max().is_some_and(|load| (1.2..1.3).contains(&load)), "{:?}", fleet.load_max());
     assert_eq!(service.load_max(), 1);
@@ -93,7 +99,7 @@ fn predicted_outages_match_simulated_ones() {
 #[test]
 fn a_queue_limit_rejects_no_more_than_predicted() {
     let fleet = Fleet::new(EXAMPLE);
-    let run = Settings { n_tries: 1, queue_max: Some(5), trouble_for: Tick::ZERO, ..EXAMPLE.outage(false) };
+    let run = Settings { n_tries: 1, queue_max: Some(5), incident_duration: Tick::ZERO, ..EXAMPLE.outage(false) };
     let outcome = job::run(ServiceJob::new(&run));
     let rejected = outcome.sum(|slot| slot.n_refused) * 1_000_000 / outcome.sum(|slot| slot.n_sent);
     let bound = u64::from(fleet.rejected_ppm(5));
@@ -106,17 +112,17 @@ proptest! {
     /// Inputs are powers of ten times a digit, so that every order of magnitude is tried.
     #[test]
     fn the_recommended_fleet_survives_the_loss_of_a_server(
-        (load, work, workers) in (0_u32..6, 2_u32..7, 0_u32..3),
+        (load, service_time, workers) in (0_u32..6, 2_u32..7, 0_u32..3),
         digits in [1_u32..10, 1_u32..10, 1_u32..10],
         (timeout_multiple, policy, allowed_ppm) in (1_u64..30, 0_usize..4, 10_u32..50_000),
     ) {
-        let work = Tick(u64::from(digits[1] * 10_u32.pow(work)));
-        let timeout = Tick(work.0 * timeout_multiple);
-        let service = Service { load: digits[0] * 10_u32.pow(load), work, timeout, ..EXAMPLE };
+        let service_time = Tick(u64::from(digits[1] * 10_u32.pow(service_time)));
+        let timeout = Tick(service_time.0 * timeout_multiple);
+        let service = Service { load: digits[0] * 10_u32.pow(load), service_time, timeout, ..EXAMPLE };
         let fleet = Fleet { service, workers: digits[2] * 10_u32.pow(workers), balancing: POLICIES[policy], allowed_ppm };
         let recommended = fleet.with_servers(fleet.servers_recommended());
         let degraded = fleet.with_servers(recommended.service.servers - 1);
-        prop_assert!(degraded.is_stable() && recommended.pooled().busy_percent() <= 75);
+        prop_assert!(degraded.is_stable() && recommended.pooled().utilisation_percent() <= 75);
         let times = recommended.response_times().expect("the fleet is stable");
         prop_assert!(times.slower_ppm(timeout) >= fleet.unavoidable_timeouts_ppm());
         if fleet.servers_for_slo().is_some() {

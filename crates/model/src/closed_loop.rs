@@ -193,7 +193,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
     }
 
     /// Starts a round. Returns the due time and index of each of its first requests.
-    pub fn start_round(&mut self, now: Tick) -> Vec<(Tick, u8)> {
+    pub(crate) fn start_round(&mut self, now: Tick) -> Vec<(Tick, u8)> {
         self.round = self.next.1;
         self.started_at = now;
         self.number += 1;
@@ -209,7 +209,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
     }
 
     /// Builds the request at `index` and records it as in flight under `op`.
-    pub fn issue(&mut self, index: u8, op: OpId, leader: u8) -> Option<ClientRequest> {
+    pub(crate) fn issue(&mut self, index: u8, op: OpId, leader: u8) -> Option<ClientRequest> {
         let RoundRequest { client, whom, key, request, .. } = self.round.turns.get(usize::from(index))?;
         let replica = match *whom {
             RequestTarget::Replica(replica) => replica,
@@ -241,7 +241,7 @@ impl<'a, P: Protocol> ClosedLoop<'a, P> {
     }
 
     /// Counts a message that `replica` has to handle.
-    pub fn on_work(&mut self, replica: u8) {
+    pub(crate) fn on_work(&mut self, replica: u8) {
         if replica < self.round.n_workers {
             self.handled[usize::from(replica)] += 1;
         }

@@ -36,7 +36,7 @@ impl Controller<'_> {
     }
 
     /// Records a leader's new in-sync set. Returns `None` if the leader is cut off or has been replaced.
-    pub fn change_in_sync(&mut self, leader: u8, term: u16, in_sync: u32) -> Option<Assignment> {
+    pub(crate) fn change_in_sync(&mut self, leader: u8, term: u16, in_sync: u32) -> Option<Assignment> {
         let current = self.read(leader)?;
         if current.term != term {
             return None;

@@ -33,14 +33,14 @@ pub enum Scheduled {
 
 impl Scheduled {
     #[inline(always)]
-    pub fn is_background(self) -> bool {
+    pub(crate) fn is_background(self) -> bool {
         matches!(self, Scheduled::Timer { is_background: true, .. } | Scheduled::Arrival { is_background: true, .. })
     }
 
     /// Returns whether the run must continue until this event. Client timeouts do not count, because a pending
     /// operation already keeps the run alive.
     #[inline(always)]
-    pub fn keeps_alive(self) -> bool {
+    pub(crate) fn keeps_alive(self) -> bool {
         !self.is_background() && !matches!(self, Scheduled::ClientTimeout(_))
     }
 }
@@ -91,7 +91,7 @@ impl EventQueue {
     }
 
     /// Removes the earliest event.
-    pub fn remove_first(&mut self) {
+    pub(crate) fn remove_first(&mut self) {
         let heap = &mut self.heaps[self.earliest_heap()];
         let Some(last) = heap.pop() else { return };
         if heap.is_empty() {

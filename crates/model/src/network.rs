@@ -50,7 +50,7 @@ pub struct Sites {
 
 impl Sites {
     /// Returns the site of a replica.
-    pub fn of_replica(self, replica: u8) -> u8 {
+    pub(crate) fn of_replica(self, replica: u8) -> u8 {
         (replica / self.size).min(self.n - 1)
     }
 

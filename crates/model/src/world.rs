@@ -786,7 +786,7 @@ impl<P: Protocol> Simulator<'_, P> {
 
 impl Setup {
     /// Returns a client's own replica; see [`Routing`].
-    pub fn own_replica(&self, client: u8) -> u8 {
+    fn own_replica(&self, client: u8) -> u8 {
         match self.network.sites {
             None => client % self.n_replicas,
             Some(sites) => sites.of_client(client) * sites.size % self.n_replicas,

@@ -82,7 +82,7 @@ pub enum NotationErrorKind {
 ///
 /// # Errors
 /// The error points at the first invalid character.
-pub fn parse_spec(text: &str) -> Result<Spec, NotationError> {
+pub(crate) fn parse_spec(text: &str) -> Result<Spec, NotationError> {
     parse_spec_boxed(text).map_err(|error| *error)
 }
 

@@ -100,7 +100,7 @@ impl Rating {
     }
 
     /// Returns the spec with the same availability.
-    pub fn to_spec(&self, default_mttr: Tick, calendar: Calendar) -> Spec {
+    pub(crate) fn to_spec(&self, default_mttr: Tick, calendar: Calendar) -> Spec {
         let mttr = self.mttr().unwrap_or(default_mttr);
         // Whole years are written as years, so they are the calendar's.
         let in_calendar = |time: Tick| Span::from(time).length(calendar);

@@ -23,7 +23,7 @@ pub const END_S: u32 = 270;
 /// Client timeout, in microseconds.
 pub const CLIENT_TIMEOUT_US: u64 = 1_000_000;
 /// Queueing delay above which load shedding rejects a query, in microseconds.
-pub const SHORT_QUEUE_US: u64 = 500_000;
+const SHORT_QUEUE_US: u64 = 500_000;
 /// Maximum simulated request rate, per second.
 pub const RATE_MAX: u32 = 30_000;
 /// Number of warm-up requests. The miss ratio of their second half determines the request rate.

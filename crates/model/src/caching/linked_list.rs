@@ -68,7 +68,7 @@ impl KeyList {
     }
 
     /// Makes a key in the list the newest.
-    pub fn move_to_newest(&mut self, key: u32) {
+    pub(crate) fn move_to_newest(&mut self, key: u32) {
         self.remove(key);
         self.push(key);
     }

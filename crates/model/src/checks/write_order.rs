@@ -148,7 +148,7 @@ fn has_bit(row: &[u64], bit: usize) -> bool {
 }
 
 /// Returns whether `value` contains the write's effect, whichever write produced it. A merged set reflects many adds.
-pub fn has_effect_of(value: &Value, write: &Operation) -> bool {
+pub(crate) fn has_effect_of(value: &Value, write: &Operation) -> bool {
     match (&write.command, value) {
         (Command::Add(word), Value::Set(words)) => words.contains(word),
         _ => false,

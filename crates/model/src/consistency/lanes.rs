@@ -68,7 +68,7 @@ impl Lanes {
     }
 
     /// Returns whether any operation may have to wait for another that it touches.
-    pub fn has_ties(&self) -> bool {
+    pub(crate) fn has_ties(&self) -> bool {
         !self.leaders.is_empty()
     }
 

@@ -11,12 +11,12 @@ use crate::world::Run;
 
 /// Returns whether a violation is permanent, so that it can be detected on a prefix of a run. The other properties are
 /// checked at the end, after the network has healed.
-pub fn is_prefix_checkable(property: Property) -> bool {
+pub(crate) fn is_prefix_checkable(property: Property) -> bool {
     !matches!(property, Property::NoAckedWriteLost | Property::Converged | Property::Available)
 }
 
 /// Returns whether the trace so far violates a property that [`is_prefix_checkable`].
-pub fn is_violated_so_far<P: Protocol>(property: Property, trace: &Trace<P>) -> bool {
+pub(crate) fn is_violated_so_far<P: Protocol>(property: Property, trace: &Trace<P>) -> bool {
     match property {
         Property::OneLeader => one_leader::check(trace).is_violated(),
         _ => is_violated_by_history(property, &trace.operations),
@@ -24,7 +24,7 @@ pub fn is_violated_so_far<P: Protocol>(property: Property, trace: &Trace<P>) -> 
 }
 
 /// Returns whether the client history so far violates the property.
-pub fn is_violated_by_history(property: Property, operations: &[Operation]) -> bool {
+pub(crate) fn is_violated_by_history(property: Property, operations: &[Operation]) -> bool {
     let write_order = || WriteOrder::new(operations);
     let verdict = match property {
         Property::NoStaleRead => stale_read::check(&write_order()),

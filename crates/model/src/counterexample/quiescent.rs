@@ -183,7 +183,7 @@ impl<'a, P: Protocol<Timer: Clone>> QuiescentCluster<'a, P> {
     }
 
     /// Returns a state from [`successor`](QuiescentCluster::successor) to the pool.
-    pub fn recycle(&self, state: Box<QuiescentState<P>>) {
+    pub(crate) fn recycle(&self, state: Box<QuiescentState<P>>) {
         self.scratch.spare.borrow_mut().push(state);
     }
 

@@ -116,7 +116,7 @@ impl Schedule {
     }
 
     /// Like [`Self::steps`], but releases delayed messages and heals the network after `at`.
-    pub fn healed_steps(&self, at: Tick, n_replicas: u8) -> Vec<Step> {
+    pub(crate) fn healed_steps(&self, at: Tick, n_replicas: u8) -> Vec<Step> {
         let mut steps = self.steps(n_replicas);
         let ends = [(self.has_delayed, Action::Release(None)), (self.partition != 0, Action::Heal(None))];
         steps.extend(ends.into_iter().filter(|(is_due, _)| *is_due).map(|(_, end)| Step::once(next_ms(at), end)));
@@ -165,7 +165,7 @@ impl Schedule {
     }
 
     /// Returns whether the schedule has the minimum number of reads and writes needed to violate the property.
-    pub fn has_enough_requests(&self, property: Property) -> bool {
+    pub(crate) fn has_enough_requests(&self, property: Property) -> bool {
         self.n_missing(property) == 0
     }
 
@@ -214,7 +214,7 @@ fn n_needed(property: Property) -> (u8, u8) {
 }
 
 /// Generator of a schedule's successors.
-pub struct Successors<'a, P: Protocol> {
+pub(crate) struct Successors<'a, P: Protocol> {
     pub spec: &'a SearchSpec<P>,
     pub schedule: &'a Schedule,
     pub schedules: Vec<Schedule>,
@@ -226,7 +226,7 @@ impl<P: Protocol> Successors<'_, P> {
     }
 
     /// Adds the successors that delay one more message of the last phase.
-    pub fn add_delays(&mut self, trace: &Trace<P>) {
+    pub(crate) fn add_delays(&mut self, trace: &Trace<P>) {
         let Some((at, _)) = self.schedule.moves.last().copied() else { return };
         if self.schedule.n_late == self.spec.scope.n_late {
             return;
@@ -252,7 +252,7 @@ impl<P: Protocol> Successors<'_, P> {
 
     /// Adds the successors that start a new phase at one of `points`, each a time and the number of messages sent by
     /// then.
-    pub fn add_phases(&mut self, points: &[(Tick, u32)]) {
+    pub(crate) fn add_phases(&mut self, points: &[(Tick, u32)]) {
         let scope = self.spec.scope;
         let last = self.schedule.moves.last().copied();
         // Message ids follow sending order, so a new step must not come before a delayed message was sent.
@@ -332,7 +332,7 @@ impl<P: Protocol> Successors<'_, P> {
 }
 
 /// Returns the next whole millisecond after `at`, which keeps the steps' text short.
-pub fn next_ms(at: Tick) -> Tick {
+pub(crate) fn next_ms(at: Tick) -> Tick {
     Tick::from_millis(at.0 / 1_000 + 1)
 }
 
@@ -341,7 +341,7 @@ fn request_action(client: u8, replica: u8, key: u8, action: Command) -> Action {
 }
 
 /// Returns the name of the key with this index.
-pub fn key_name(key: u8) -> ShortStr {
+pub(crate) fn key_name(key: u8) -> ShortStr {
     ShortStr::from_letter([b'x', b'y'][usize::from(key)])
 }
 
@@ -355,7 +355,7 @@ fn links_between(servers: u32, n_replicas: u8) -> Links {
 }
 
 /// Returns the messages from id `from` on, each with whether it is an immediate reply to a delivered message.
-pub fn sent_messages<P: Protocol>(trace: &Trace<P>, from: u32) -> Vec<(MessageId, bool)> {
+pub(crate) fn sent_messages<P: Protocol>(trace: &Trace<P>, from: u32) -> Vec<(MessageId, bool)> {
     let mut arrived = None;
     let mut sent = Vec::new();
     for event in &trace.events {

@@ -93,7 +93,7 @@ pub fn digest<P: Protocol<Replica: Debug>>(server: &P::Replica) -> u64 {
 }
 
 /// Hashes a value's `Debug` output, ignoring times.
-pub fn debug_hash(value: &impl Debug) -> u64 {
+pub(crate) fn debug_hash(value: &impl Debug) -> u64 {
     let mut hasher = DebugHasher::default();
     let _ = write!(hasher, "{value:?}");
     hasher.hash.finalize()

@@ -5,7 +5,7 @@ use crate::world::Setup;
 
 /// Returns the replicas that a move needs to consider: the touched ones, the first untouched home replica and the first
 /// untouched spare.
-pub fn representatives(touched: u32, n_homes: u8, n_replicas: u8) -> u32 {
+pub(crate) fn representatives(touched: u32, n_homes: u8, n_replicas: u8) -> u32 {
     let first = |mut among: std::ops::Range<u8>| {
         among.find(|replica| touched >> replica & 1 == 0).map_or(0, |replica| 1 << replica)
     };
@@ -14,7 +14,7 @@ pub fn representatives(touched: u32, n_homes: u8, n_replicas: u8) -> u32 {
 
 /// Returns the groups that can be partitioned from the rest: each site if there are sites, and otherwise any group of
 /// at most half of the replicas. Among untouched replicas, the first ones represent all.
-pub fn partition_sides(Setup { n_replicas: n, network, .. }: &Setup, touched: u32) -> Vec<u32> {
+pub(crate) fn partition_sides(Setup { n_replicas: n, network, .. }: &Setup, touched: u32) -> Vec<u32> {
     if let Some(sites) = network.sites {
         let of_site = |site: u8| (0..*n).filter(|it| sites.of_replica(*it) == site).fold(0, |all, it| all | 1 << it);
         return (0..sites.n).map(of_site).collect();
@@ -37,6 +37,6 @@ pub fn partition_sides(Setup { n_replicas: n, network, .. }: &Setup, touched: u3
 }
 
 /// Returns how many replicas may be down at once: a minority, but at least one.
-pub fn n_down_max(n_replicas: u8) -> u8 {
+pub(crate) fn n_down_max(n_replicas: u8) -> u8 {
     (n_replicas.saturating_sub(1) / 2).max(1)
 }

@@ -12,7 +12,7 @@ pub struct Polynomial(u32);
 pub const IEEE: Polynomial = Polynomial(0xedb8_8320);
 
 /// Hamming distance of CRC-32 for eight-byte messages: every error of fewer bits is detected.
-pub const DISTANCE: u32 = 8;
+pub(crate) const DISTANCE: u32 = 8;
 
 impl Polynomial {
     /// Advances the remainder by one bit.

@@ -26,7 +26,7 @@ impl Deref for Traced {
 
 impl Traced {
     /// Returns the latest that had happened to it by `at`: its delivery, its loss, or else its sending.
-    pub fn event_by(&self, at: Tick) -> Event {
+    pub(crate) fn event_by(&self, at: Tick) -> Event {
         match self.ended.filter(|ended| *ended <= at) {
             Some(at) if self.status == DeliveryStatus::Delivered => Event { at, kind: EventKind::Delivered(self.id) },
             Some(at) => Event { at, kind: EventKind::Lost(self.id) },
@@ -34,7 +34,7 @@ impl Traced {
         }
     }
 
-    pub fn has_arrived_by(&self, at: Tick) -> bool {
+    pub(crate) fn has_arrived_by(&self, at: Tick) -> bool {
         self.status == DeliveryStatus::Delivered && self.ended <= Some(at)
     }
 }
@@ -63,7 +63,7 @@ impl Evidence {
     }
 
     /// Forgets the repairs, for faults that a picture of the moment need not show.
-    pub fn in_background(self) -> Evidence {
+    pub(crate) fn in_background(self) -> Evidence {
         Evidence { repaired_at: None, ..self }
     }
 }

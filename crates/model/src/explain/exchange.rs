@@ -200,7 +200,7 @@ impl Exchange {
     }
 
     /// Returns whether it has gone on from reading to writing, in a protocol with quorums.
-    pub fn has_second_round(&self) -> bool {
+    pub(crate) fn has_second_round(&self) -> bool {
         self.position > 0
     }
 

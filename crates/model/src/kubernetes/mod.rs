@@ -61,7 +61,7 @@ pub const SCALE_S: u32 = 15;
 /// The autoscaler's maximum replica count.
 pub const PODS_MAX: u32 = 100;
 /// Progress deadline: seconds without progress after which a rolling update is reported as stuck.
-pub const DEADLINE_S: u32 = 600;
+pub(crate) const DEADLINE_S: u32 = 600;
 
 /// The fault or change that occurs a minute into the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -70,7 +70,7 @@ impl Bdd {
     ///
     /// # Errors
     /// Fails if the store would grow beyond [`NODES_MAX`].
-    pub fn ite(&mut self, f: Ref, g: Ref, h: Ref) -> Result<Ref, TooLarge> {
+    pub(crate) fn ite(&mut self, f: Ref, g: Ref, h: Ref) -> Result<Ref, TooLarge> {
         match (f, g, h) {
             (UP, ..) => return Ok(g),
             (DOWN, ..) => return Ok(h),
@@ -142,7 +142,7 @@ impl Bdd {
     ///
     /// # Errors
     /// Fails if the memo table exceeds its limit.
-    pub fn importances(&self, root: Ref, variables: &[Probability]) -> Result<Vec<f64>, TooLarge> {
+    pub(crate) fn importances(&self, root: Ref, variables: &[Probability]) -> Result<Vec<f64>, TooLarge> {
         let mut gains = Gains::new(self, root, root, variables, &[]);
         let mut reached = vec![0.0; root.0 as usize + 1];
         reached[root.0 as usize] = 1.0;

@@ -34,7 +34,7 @@ pub const BUDGET_PERCENT: u8 = 10;
 /// Queue limits that the mitigated run chooses from.
 const QUEUES: [u32; 6] = [1, 10, 30, 100, 300, 1_000];
 /// Error rate that the SLO allows, in parts per million.
-pub const ERRORS_PPM: u64 = 1_000;
+pub(crate) const ERRORS_PPM: u64 = 1_000;
 
 /// A service's monitoring figures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use crate::prng::{SimRng, stream};
 use rand_xoshiro::rand_core::Rng;
 
 /// Number of random error patterns sampled when exact counting is not possible.
-pub const N_SAMPLED: u32 = 10_000;
+const N_SAMPLED: u32 = 10_000;
 
 /// The check bytes of the Reed–Solomon code. Repairing an erasure takes one, and repairing an error takes two.
 const N_CHECK_BYTES: u32 = 4;

@@ -110,7 +110,7 @@ impl Mean {
 
 impl Interval {
     /// Computes the interval from the downtimes of independent years and their total number of outages.
-    pub fn from_downtimes(downtimes: &[Tick], n_outages: u64) -> Interval {
+    pub(crate) fn from_downtimes(downtimes: &[Tick], n_outages: u64) -> Interval {
         let n = downtimes.len();
         if n_outages == 0 {
             return Interval::NoOutageSeen { rate_max_per_year: -libm::log(0.05) / n.max(1) as f64 };
@@ -136,7 +136,7 @@ impl Interval {
 ///
 /// In closed form for 1 and 2, else the expansion of Abramowitz and Stegun 26.7.5 (error below 0.2 % at 3, falling
 /// fast).
-pub fn t_quantile_975(n: u32) -> f64 {
+fn t_quantile_975(n: u32) -> f64 {
     match n {
         0 | 1 => return 12.706_204_736_174_7,
         2 => return 4.302_652_729_749_46,

@@ -47,7 +47,7 @@ impl Process {
 
     /// Returns the mean failures per year: one every MTBF + MTTR = MTTR / U. Zero if the process is always up or always
     /// down.
-    pub fn failures_per_year(&self, default_mttr: Tick) -> f64 {
+    pub(crate) fn failures_per_year(&self, default_mttr: Tick) -> f64 {
         if self.probability.up <= 0.0 {
             return 0.0;
         }
@@ -61,7 +61,7 @@ impl Processes {
     }
 
     /// Like [`Processes::new`], with another availability for one component.
-    pub fn with_override(
+    pub(crate) fn with_override(
         diagram: &Diagram,
         structure: &Structure,
         common_cause: CommonCause,
@@ -100,7 +100,7 @@ impl Processes {
     }
 
     /// Lets the first unit of each standby group stand for the whole group, because its units are not independent.
-    pub fn with_standby_merged(mut self, diagram: &Diagram, structure: &Structure) -> Processes {
+    pub(crate) fn with_standby_merged(mut self, diagram: &Diagram, structure: &Structure) -> Processes {
         for group in diagram.standby_groups(structure) {
             let first = &mut self.all[self.own[group.start]];
             first.n_repairs = group.len() as u8;

@@ -112,7 +112,7 @@ const YMMR_OTHER: Mixture = Mixture { tail_share: 0.018, minimum_ms: 1.5, shape:
 
 impl Latency {
     /// Returns the published fits, which are written by name.
-    pub fn all_named() -> [Latency; 4] {
+    pub(crate) fn all_named() -> [Latency; 4] {
         [Latency::LnkdSsd, Latency::LnkdDisk, Latency::Ymmr, Latency::Wan]
     }
 
@@ -125,7 +125,7 @@ impl Latency {
     ///
     /// `is_remote` means that the replica and the coordinator are in different data centres. It affects only
     /// [`Latency::Wan`].
-    pub fn draw_ms(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> f64 {
+    pub(crate) fn draw_ms(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> f64 {
         let u = uniform_53(rng) as f64 / UNIT_53;
         match self {
             Latency::Constant(latency) => milliseconds(latency),

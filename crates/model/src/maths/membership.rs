@@ -59,7 +59,7 @@ pub enum Intervals {
 
 /// Returns the quantile with tail probability 10⁻ᵠ, in millionths of a standard deviation (normal) or of the mean
 /// (exponential).
-pub fn phi_quantile(phi: u8, intervals: Intervals) -> u64 {
+pub(crate) fn phi_quantile(phi: u8, intervals: Intervals) -> u64 {
     let log = f64::from(phi) * core::f64::consts::LN_10;
     let times = match intervals {
         Intervals::Exponential => log,
@@ -83,7 +83,7 @@ const DEVIATION_MIN: Tick = Tick::from_millis(100);
 
 /// Returns the time without a heartbeat after which φ reaches its threshold, given the threshold's [`phi_quantile`] and
 /// the count (at least 1), sum and sum of squares of the observed intervals in milliseconds.
-pub fn phi_timeout(quantile: u64, intervals: Intervals, (n, sum, squares): (u64, u64, u64)) -> Tick {
+pub(crate) fn phi_timeout(quantile: u64, intervals: Intervals, (n, sum, squares): (u64, u64, u64)) -> Tick {
     let mean = sum as f64 / n as f64;
     let times = quantile as f64 / 1e6;
     let limit_ms = match intervals {

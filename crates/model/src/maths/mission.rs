@@ -76,7 +76,7 @@ impl Life {
 
     /// Returns the probability that `n` units in cold standby last until `t`. With a fixed probability, each unit
     /// either starts or does not.
-    pub fn standby_reliability(self, n: u8, t: f64) -> Probability {
+    fn standby_reliability(self, n: u8, t: f64) -> Probability {
         match self.mttf() {
             Some(mttf) => standby::reliability(n, t / mttf),
             None => Probability::parallel((0..n).map(|_| self.start)),

@@ -100,7 +100,7 @@ fn gcd(a: usize, b: usize) -> usize {
 }
 
 /// Returns ⌊S/(N+1)⌋/S: the share of a fixed number of shards that a new node of equal weight takes.
-pub fn fixed_moved(shards: u32, n_before: u32) -> f64 {
+fn fixed_moved(shards: u32, n_before: u32) -> f64 {
     f64::from(shards / (n_before + 1)) / f64::from(shards.max(1))
 }
 

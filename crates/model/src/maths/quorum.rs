@@ -39,7 +39,7 @@ pub fn availability(n: u8, k: u8, node: Probability) -> Probability {
 
 /// Returns the probability that, of `n` independent replicas, exactly the members of one of `n_sets` sets of `size` are
 /// up.
-pub fn probability_of_sets(n_sets: u32, size: u8, n: u8, node: Probability) -> f64 {
+fn probability_of_sets(n_sets: u32, size: u8, n: u8, node: Probability) -> f64 {
     (0..n).fold(f64::from(n_sets), |product, replica| product * if replica < size { node.up } else { node.down })
 }
 

@@ -12,9 +12,6 @@
 
 use super::probability::Probability;
 
-/// Maximum number of versions to look back.
-pub const K_MAX: u8 = 20;
-
 /// Returns the binomial coefficient C(n, k), which is 0 if `k` exceeds `n`. Exact for `n` up to 124.
 pub fn binomial(n: u8, k: u8) -> u128 {
     let mut ways = 1;
@@ -46,6 +43,9 @@ mod tests {
     use super::*;
     use crate::maths::confidence::Proportion;
     use crate::prng::{self, SimRng};
+
+    /// Maximum number of versions to look back.
+    const K_MAX: u8 = 20;
 
     /// Estimates [`within_k`] by sampling quorums `n_trials` times.
     ///

@@ -205,7 +205,7 @@ impl Samples {
 impl Samples {
     /// Evaluates the same trials for a reader in the data centre of r1, where r0 and all other replicas are remote.
     /// Returns `None` unless the latency is [`Latency::Wan`] and there are at least two replicas.
-    pub fn evaluate_remote_reader(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
+    fn evaluate_remote_reader(&self, n: u8, r: u8, w: u8) -> Option<Evaluated> {
         let mut remote = Samples { replicas: self.replicas.iter().take(n.into()).cloned().collect(), ..*self };
         let [writers, readers, ..] = &mut remote.replicas[..] else { return None };
         if self.latency != Latency::Wan {

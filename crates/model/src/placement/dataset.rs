@@ -23,15 +23,15 @@ use crate::prng::{self, SimRng};
 /// Maximum number of generated keys.
 pub const N_KEYS_MAX: u32 = 1_000_000;
 /// Number of sensors that report at each timestamp.
-pub const N_SENSORS: u32 = 20;
+pub(crate) const N_SENSORS: u32 = 20;
 /// Maximum number of posting users, since their ids have four digits.
-pub const N_POSTERS_MAX: u32 = 10_000;
+pub(crate) const N_POSTERS_MAX: u32 = 10_000;
 /// Seconds from the year's start to the first reading, 1 May.
-pub const SENSORS_START_S: u32 = 120 * DAY_S;
+const SENSORS_START_S: u32 = 120 * DAY_S;
 /// Seconds between two readings of a sensor.
-pub const SENSORS_STEP_S: u32 = 10;
+const SENSORS_STEP_S: u32 = 10;
 /// Time covered by the posts, in seconds from the start of the year.
-pub const POSTS_SPAN_S: u32 = 180 * DAY_S;
+const POSTS_SPAN_S: u32 = 180 * DAY_S;
 
 /// The kind of data that keys identify.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -89,7 +89,7 @@ impl DataKind {
 }
 
 /// Returns the number of posting users: one per twenty posts, at most [`N_POSTERS_MAX`].
-pub fn n_posters(n_posts: u32) -> u32 {
+fn n_posters(n_posts: u32) -> u32 {
     (n_posts / 20).clamp(1, N_POSTERS_MAX)
 }
 

@@ -13,7 +13,7 @@ pub fn hash_key(key: &[u8]) -> u64 {
 }
 
 /// Hashes a number with a domain label, for tokens, scores and other choices that do not belong to a key.
-pub fn hash_number(purpose: &str, number: u64) -> u64 {
+pub(crate) fn hash_number(purpose: &str, number: u64) -> u64 {
     let mut hash = Fnv1a::default();
     hash.bytes(purpose.as_bytes());
     hash.word(number);

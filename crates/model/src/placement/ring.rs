@@ -109,7 +109,7 @@ impl Ring {
     ///
     /// # Panics
     /// Panics if there are no tokens.
-    pub fn from_tokens(all: &[(u64, u16)]) -> Ring {
+    pub(crate) fn from_tokens(all: &[(u64, u16)]) -> Ring {
         let bits = all.len().next_power_of_two().ilog2().max(1);
         let shift = 64 - bits;
         let starts = bucket_starts(all, bits);

@@ -28,9 +28,9 @@ pub const MOVES_FROM_S: u32 = 60;
 /// Time at which shards stop moving, in seconds.
 pub const MOVES_TO_S: u32 = 180;
 /// Delay of a move notification, in milliseconds.
-pub const NOTIFICATION_MS: u32 = 50;
+const NOTIFICATION_MS: u32 = 50;
 /// Number of routers in the routing tier.
-pub const N_ROUTERS: u16 = 2;
+const N_ROUTERS: u16 = 2;
 /// Maximum number of nodes. The minimum is 2.
 pub const NODES_MAX: u16 = 100;
 pub const SHARDS_MAX: u16 = 1_024;
@@ -38,7 +38,7 @@ pub const CLIENTS_MAX: u16 = 1_000;
 pub const REFRESH_S_MAX: u16 = 300;
 pub const MOVES_PER_MIN_MAX: u16 = 600;
 /// Hop counts above this share the histogram's last bucket.
-pub const HOPS_MAX: usize = 9;
+pub(crate) const HOPS_MAX: usize = 9;
 
 /// Location of the routing table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -76,7 +76,7 @@ pub struct Salted {
 }
 
 /// Returns `key` with its leading `name` replaced by the sub-name with this number.
-pub fn sub_key(key: &[u8], name: &[u8], number: u16, position: SaltPosition) -> Vec<u8> {
+pub(crate) fn sub_key(key: &[u8], name: &[u8], number: u16, position: SaltPosition) -> Vec<u8> {
     let mut sub_key = Vec::with_capacity(key.len() + 3);
     let mut digits = [0; 2];
     write_digits(&mut digits, number.into());

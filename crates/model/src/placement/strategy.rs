@@ -67,7 +67,7 @@ impl Strategy {
 
 impl KeySpace {
     /// Returns the key space for a kind of data, or for imported keys if `kind` is `None`.
-    pub fn for_kind(kind: Option<DataKind>) -> KeySpace {
+    pub(crate) fn for_kind(kind: Option<DataKind>) -> KeySpace {
         match kind {
             Some(DataKind::Users) => KeySpace::UserIds,
             Some(DataKind::Names) => KeySpace::Letters,

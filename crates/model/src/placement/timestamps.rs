@@ -6,11 +6,11 @@
 /// Seconds in a day.
 pub const DAY_S: u32 = 86_400;
 /// Seconds in a week.
-pub const WEEK_S: u32 = 7 * DAY_S;
+pub(crate) const WEEK_S: u32 = 7 * DAY_S;
 /// Seconds in the year 2026.
-pub const YEAR_S: u32 = 365 * DAY_S;
+pub(crate) const YEAR_S: u32 = 365 * DAY_S;
 /// Length of a timestamp, in bytes.
-pub const TEXT_BYTES: usize = 19;
+const TEXT_BYTES: usize = 19;
 
 const MONTH_DAYS: [u32; 12] = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 

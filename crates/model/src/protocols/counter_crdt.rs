@@ -9,7 +9,7 @@
 use crate::version::Dot;
 
 /// Maximum number of leaders that update a counter.
-pub const LEADERS_MAX: usize = 3;
+const LEADERS_MAX: usize = 3;
 
 /// A mergeable counter with one entry per leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]

@@ -44,7 +44,7 @@ pub const SERVERS_MAX: u16 = 100;
 /// Number of batches for the batch-means confidence interval.
 pub const N_BATCHES: usize = 10;
 /// Number of samples of the number of requests in the system.
-pub const N_SAMPLES: usize = 240;
+pub(crate) const N_SAMPLES: usize = 240;
 /// Number of clients, all with the same request rate.
 pub const N_CLIENTS: u64 = 100;
 /// Length of the window in which every request is recorded for drawing, in mean service times.

@@ -8,7 +8,7 @@
 /// The limit's window, in milliseconds.
 pub const MINUTE_MS: u32 = 60_000;
 /// Time of the client's first request.
-pub const FIRST_MS: u32 = 59_900;
+const FIRST_MS: u32 = 59_900;
 /// Time at which the client stops.
 const LAST_MS: u32 = 4 * MINUTE_MS;
 

@@ -115,7 +115,7 @@ impl CircuitBreaker {
     }
 
     /// Creates a closed breaker with any rules.
-    pub fn from_defaults(defaults: Defaults) -> CircuitBreaker {
+    pub(crate) fn from_defaults(defaults: Defaults) -> CircuitBreaker {
         CircuitBreaker {
             defaults,
             state: State::Closed,

@@ -72,7 +72,7 @@ impl Cluster {
 
     /// Finds a single fault under which some request is refused or takes longer than `limit`. It tries the `preferred`
     /// positions first.
-    pub fn first_outage(&self, kind: FaultKind, limit: Tick, preferred: &[i32]) -> Option<Outage> {
+    pub(crate) fn first_outage(&self, kind: FaultKind, limit: Tick, preferred: &[i32]) -> Option<Outage> {
         let topology = self.topology();
         let reach = |faults: Faults| {
             (Client::BOTH.map(|client| faults.reachable(topology, client.home(topology.n_regions()))), faults)

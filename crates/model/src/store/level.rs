@@ -10,7 +10,7 @@ use crate::tick::Tick;
 /// The round trip inside a region.
 pub const LOCAL_ROUND_TRIP: Tick = Tick::from_millis(2);
 /// The default round trip between any two regions.
-pub const REMOTE_ROUND_TRIP: Tick = Tick::from_millis(82);
+pub(crate) const REMOTE_ROUND_TRIP: Tick = Tick::from_millis(82);
 /// The shortest round trip between regions.
 pub const REMOTE_ROUND_TRIP_MIN: Tick = Tick::from_millis(4);
 /// The longest round trip between regions.

@@ -51,9 +51,7 @@ pub use cluster::{Cluster, Handover, KeyRange, Placement, REPLICAS_PER_REGION_MA
 pub use demand::Demand;
 pub use departure::Departure;
 pub use faults::{FaultKind, Faults, Part};
-pub use level::{
-    Client, LOCAL_ROUND_TRIP, Level, Plan, Quota, REMOTE_ROUND_TRIP, REMOTE_ROUND_TRIP_MAX, REMOTE_ROUND_TRIP_MIN,
-};
+pub use level::{Client, LOCAL_ROUND_TRIP, Level, Plan, Quota, REMOTE_ROUND_TRIP_MAX, REMOTE_ROUND_TRIP_MIN};
 pub use notation::{StoreError, parse_node, parse_region, region_id};
 pub use protocol::{TIMEOUT, WRITE_DELAY};
 pub use requirement::{Failure, NODE_CAPACITY_GB, Requirement};

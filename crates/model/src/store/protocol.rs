@@ -58,7 +58,7 @@ impl Addresses {
         Addresses { nodes_per_site: capacity(n_regions, 1) }
     }
 
-    pub fn site_size(self) -> u8 {
+    pub(crate) fn site_size(self) -> u8 {
         self.nodes_per_site + 1
     }
 
@@ -66,12 +66,12 @@ impl Addresses {
         region * self.site_size()
     }
 
-    pub fn of_node(self, node: u8) -> u8 {
+    pub(crate) fn of_node(self, node: u8) -> u8 {
         node + node / self.nodes_per_site + 1
     }
 
     /// Returns the node at an address that is not a coordinator's.
-    pub fn node_at(self, address: u8) -> u8 {
+    pub(crate) fn node_at(self, address: u8) -> u8 {
         address - address / self.site_size() - 1
     }
 }

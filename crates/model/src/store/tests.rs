@@ -1,5 +1,6 @@
 use proptest::prelude::*;
 
+use super::level::REMOTE_ROUND_TRIP;
 use super::*;
 use crate::block_diagram::Diagram;
 use crate::maths::availability::{CommonCause, evaluate};

@@ -101,7 +101,7 @@ impl Node {
     }
 
     /// Returns the description from which this node could join.
-    pub fn to_new(&self) -> NewNode {
+    pub(crate) fn to_new(&self) -> NewNode {
         NewNode { region: self.region, zone: self.zone, tokens: self.tokens.clone(), name: self.own_name.clone() }
     }
 }

@@ -126,7 +126,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Skips the commas and arrows between operations, and returns the rest.
-    pub fn next_op(&mut self) -> &'a str {
+    pub(crate) fn next_op(&mut self) -> &'a str {
         while self.skip(&[","]) || self.skip(&ARROWS[1..]) {}
         self.0.trim_start()
     }

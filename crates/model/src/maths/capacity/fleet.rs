@@ -117,7 +117,7 @@ impl Fleet {
     }
 
     /// Returns the fewest servers for at most 75 % utilisation with one spare, regardless of the timeouts.
-    pub fn servers_baseline(&self) -> u32 {
+    fn servers_baseline(&self) -> u32 {
         let per_server = UTILISATION_TARGET * Tick::SECOND.0 * u64::from(self.workers);
         ((self.service.work_per_second() * 100).div_ceil(per_server) as u32).max(self.servers_min() + 1)
     }

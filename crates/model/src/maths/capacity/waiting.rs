@@ -58,7 +58,7 @@ pub fn round_robin(servers: u32, workers: f64, offered: f64) -> Waiting {
 ///
 /// Timing individual requests would leave too few slow ones to estimate a tail of 0.01 %. So this measures the shortest
 /// queue, which every request joins, and fits an exponential wait with the same mean. The real tail is thinner.
-pub fn least_connections(servers: u32, workers: u32, offered: f64) -> Waiting {
+pub(crate) fn least_connections(servers: u32, workers: u32, offered: f64) -> Waiting {
     let per_server = offered / f64::from(servers);
     let n = servers.min(SIMULATED_SERVERS_MAX);
     let arrival_rate = per_server * f64::from(n);

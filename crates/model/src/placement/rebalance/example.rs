@@ -69,7 +69,7 @@ impl Example {
 
     /// Returns the 64-bit hash that stands for a position under a scheme. Hash mod N divides the position itself. For
     /// the other schemes, the positions are spread evenly over all hashes.
-    pub fn hash_at(&self, position: u16, scheme: Scheme) -> u64 {
+    fn hash_at(&self, position: u16, scheme: Scheme) -> u64 {
         match scheme {
             Scheme::ModN => position.into(),
             // Fixed shards look only at the top 32 bits. Rounding up keeps a shard's first position inside it.

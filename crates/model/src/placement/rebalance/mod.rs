@@ -26,9 +26,7 @@ pub use change::{CHANGES_MAX, Change, ChangeError, FACTOR_TENTHS_MAX, parse_chan
 pub use comparison::{Comparison, compare};
 pub use dynamic::Dynamic;
 pub use example::{Example, ExampleError};
-pub use outcome::{
-    ARCS_MAX, Balance, FLOWS_MAX, Flow, Load, MigrationSource, RebalanceOutcome, Stage, State, TRACKED_MAX, TrackedKey,
-};
+pub use outcome::{Balance, FLOWS_MAX, Flow, Load, MigrationSource, RebalanceOutcome, Stage, State, TrackedKey};
 pub use placement::Placement;
 pub use plan::{KEYS_MAX, Plan, PlanError, PlanErrorKind, Setup, nodes_after, plan};
 pub use scheme::{Cost, SCHEMES, SHARDS_MAX, Scheme, SchemeError};

@@ -128,13 +128,13 @@ pub struct TrackedKey {
 /// Maximum number of flows in a [`Stage`].
 pub const FLOWS_MAX: usize = 24;
 /// Maximum number of arcs in a [`State`], and of handovers in a [`Stage`].
-pub const ARCS_MAX: usize = 720;
+pub(crate) const ARCS_MAX: usize = 720;
 /// Number of keys, from the first, that each get a [`TrackedKey`].
-pub const TRACKED_MAX: u32 = 200;
+pub(crate) const TRACKED_MAX: u32 = 200;
 
 impl Balance {
     /// Computes the balance of these loads. Without any load, it is perfect.
-    pub fn from_loads(loads: &[(Node, u32)]) -> Balance {
+    pub(crate) fn from_loads(loads: &[(Node, u32)]) -> Balance {
         let total: u64 = loads.iter().map(|(_, n)| u64::from(*n)).sum();
         let weights: u64 = loads.iter().map(|(node, _)| u64::from(node.weight)).sum();
         if total == 0 {

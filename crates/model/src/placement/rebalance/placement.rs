@@ -83,7 +83,7 @@ impl Placement {
 
     /// Returns the placement as a ring with a token at each shard's last hash, or `None` if the scheme places keys
     /// individually.
-    pub fn as_ring(&self) -> Option<Cow<'_, Ring>> {
+    pub(crate) fn as_ring(&self) -> Option<Cow<'_, Ring>> {
         match self {
             Placement::Ring(ring) => Some(Cow::Borrowed(ring)),
             Placement::Fixed { owners } => {

@@ -177,7 +177,7 @@ fn key_delta(scheme: Scheme, epochs: &[Epoch], at: usize) -> (Range<u32>, bool) 
 
 impl Setup {
     /// Returns the number of keys above which a dynamic shard splits; 0 for other schemes.
-    pub fn split_keys(&self) -> u32 {
+    pub(crate) fn split_keys(&self) -> u32 {
         match self.scheme {
             Scheme::Dynamic { split_mb } => {
                 let keys = u64::from(split_mb) * 1_000_000 / u64::from(self.key_bytes.max(1));

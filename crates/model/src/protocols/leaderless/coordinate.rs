@@ -16,7 +16,7 @@ use crate::version::{Dot, Stamp, VersionVector};
 
 /// The coordinator's state for one operation.
 #[derive(Clone, Debug)]
-pub struct PendingOp {
+pub(crate) struct PendingOp {
     request: Request,
     phase: Phase,
     is_answered: bool,

@@ -28,7 +28,7 @@ pub struct Distances {
 impl Distances {
     /// The least and the most that a write's message takes, in percent of its link's latency. The time is uniform between
     /// them. With exact times, a write would always win or always lose its race against the next read.
-    pub const WRITE_PERCENT: [u32; 2] = [50, 250];
+    pub(crate) const WRITE_PERCENT: [u32; 2] = [50, 250];
 
     /// Returns `None` unless `near` is positive and at most `far`.
     pub fn new(near: Tick, far: Tick) -> Option<Distances> {

@@ -41,27 +41,27 @@ impl<'a> Handlers<'a> {
     }
 
     /// Returns whether the replicas in a bitmask form a read quorum.
-    pub fn can_read(&self, replicas: u32) -> bool {
+    pub(crate) fn can_read(&self, replicas: u32) -> bool {
         self.quorums.map_or(replicas.count_ones() >= self.r.into(), |quorums| quorums.read.is_met(replicas))
     }
 
     /// Returns whether the replicas in a bitmask form a write quorum.
-    pub fn can_write(&self, replicas: u32) -> bool {
+    pub(crate) fn can_write(&self, replicas: u32) -> bool {
         self.quorums.map_or(replicas.count_ones() >= self.w.into(), |quorums| quorums.write.is_met(replicas))
     }
 
     /// Returns the number of replicas in a bitmask, and the size of the smallest read quorum that includes them.
-    pub fn read_shortfall(&self, replicas: u32) -> (u8, u8) {
+    pub(crate) fn read_shortfall(&self, replicas: u32) -> (u8, u8) {
         shortfall(replicas, self.r, self.quorums.map(|quorums| &quorums.read))
     }
 
     /// Returns the number of replicas in a bitmask, and the size of the smallest write quorum that includes them.
-    pub fn write_shortfall(&self, replicas: u32) -> (u8, u8) {
+    pub(crate) fn write_shortfall(&self, replicas: u32) -> (u8, u8) {
         shortfall(replicas, self.w, self.quorums.map(|quorums| &quorums.write))
     }
 
     /// Logs a note that states R or W, unless other quorums replace them.
-    pub fn note_size(&self, out: &mut Outbox<Leaderless>, note: Note) {
+    pub(crate) fn note_size(&self, out: &mut Outbox<Leaderless>, note: Note) {
         if self.quorums.is_none() {
             out.note(note);
         }

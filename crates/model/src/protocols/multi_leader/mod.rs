@@ -116,7 +116,7 @@ impl MultiLeader {
     }
 
     /// Returns the leader of a replica's site.
-    pub fn leader_of(&self, replica: u8) -> u8 {
+    pub(crate) fn leader_of(&self, replica: u8) -> u8 {
         replica - replica % (1 + self.followers)
     }
 

@@ -74,7 +74,7 @@ impl Log {
     }
 
     /// Returns the entries from `index` on, for an AppendEntries message.
-    pub fn share_from(&mut self, index: u32) -> Rc<[Entry]> {
+    pub(crate) fn share_from(&mut self, index: u32) -> Rc<[Entry]> {
         let suffix = self.entries.get(index as usize - 1..).unwrap_or_default();
         match &self.last_sent {
             Some(sent) if sent.len() == suffix.len() => sent.clone(),

@@ -156,7 +156,7 @@ impl Raft {
 
     /// Returns the servers that could win an election once all are up again, or none if a majority is up. Without a
     /// majority nothing is elected or committed, so entries in these logs are unavailable rather than lost.
-    pub fn electable_after_recovery<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
+    pub(crate) fn electable_after_recovery<'a>(&self, replicas: &'a [(Replica, bool)]) -> Vec<&'a Replica> {
         let n_up = replicas.iter().filter(|(_, is_up)| *is_up).count() as u32;
         let may_win = |candidate: &&Replica| {
             let may_vote = |(voter, _): &&(Replica, bool)| {

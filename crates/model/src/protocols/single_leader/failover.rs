@@ -59,7 +59,7 @@ pub struct Failover {
 
 /// A follower's failure detector for its leader.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct FailureDetector {
+pub(crate) struct FailureDetector {
     /// Number of pings sent.
     n_pings: u32,
     /// Sequence number of the last ping that was answered or no longer needs an answer.

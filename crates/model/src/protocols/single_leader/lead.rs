@@ -17,7 +17,7 @@ use crate::tick::Tick;
 
 /// A leader's volatile state, lost on a crash or when it steps down.
 #[derive(Clone, Debug)]
-pub struct LeaderState {
+pub(crate) struct LeaderState {
     /// Whether it was just elected, rather than restarted.
     pub is_new: bool,
     /// Whether it has finished starting up.
@@ -213,7 +213,7 @@ impl Replica {
 
 impl LeaderState {
     /// Returns the index of the oldest write that awaits acknowledgements.
-    pub fn first_pending(&self) -> Option<u32> {
+    pub(crate) fn first_pending(&self) -> Option<u32> {
         self.pending.first().map(|pending| pending.index)
     }
 

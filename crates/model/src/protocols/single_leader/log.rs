@@ -87,7 +87,7 @@ impl Log {
         self.stages.push(Stage::Received);
     }
 
-    pub fn last_term(&self) -> Option<Term> {
+    pub(crate) fn last_term(&self) -> Option<Term> {
         self.entries.last().map(|entry| entry.term)
     }
 
@@ -127,7 +127,7 @@ impl Log {
     }
 
     /// Records that an entry's lag has elapsed.
-    pub fn mark_applicable(&mut self, index: u32) {
+    pub(crate) fn mark_applicable(&mut self, index: u32) {
         if let Some(stage @ Stage::Received) = self.stages.get_mut(index as usize - 1) {
             *stage = Stage::Applicable;
         }
@@ -148,7 +148,7 @@ impl Log {
     }
 
     /// Returns whether all entries up to `index` are applied.
-    pub fn is_all_applied(&self, index: u32) -> bool {
+    pub(crate) fn is_all_applied(&self, index: u32) -> bool {
         self.n_applied >= index as usize
     }
 
@@ -162,7 +162,7 @@ impl Log {
     }
 
     /// Applies all entries before index `end`, in order.
-    pub fn apply_before(&mut self, end: u32) {
+    pub(crate) fn apply_before(&mut self, end: u32) {
         while self.n_applied as u32 + 1 < end {
             self.apply(self.n_applied as u32 + 1);
         }
@@ -180,12 +180,12 @@ impl Log {
     }
 
     /// Returns the indices of the unapplied entries.
-    pub fn unapplied(&self) -> Vec<u32> {
+    pub(crate) fn unapplied(&self) -> Vec<u32> {
         (self.n_applied as u32 + 1..=self.len()).filter(|index| !self.is_applied(*index)).collect()
     }
 
     /// Returns the last index of each term.
-    pub fn term_ends(&self) -> Vec<(Term, u32)> {
+    pub(crate) fn term_ends(&self) -> Vec<(Term, u32)> {
         let mut term_ends: Vec<(Term, u32)> = Vec::new();
         for (entry, index) in self.entries.iter().zip(1..) {
             match term_ends.last_mut() {

@@ -13,10 +13,10 @@ use faultline_jobs::{Task, TaskKind};
 use faultline_model::job::Job;
 use faultline_model::placement::rebalance;
 use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless;
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
-use faultline_model::protocols::single_leader::{SingleLeader, WithOptions};
+use faultline_model::protocols::single_leader::SingleLeader;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The number of work units between clock checks: a few milliseconds for the most expensive jobs.
@@ -71,10 +71,10 @@ impl JobSlot {
 fn start(request: &str) -> Option<BoxedJob> {
     match message::decode_kind(request)? {
         TaskKind::ConsensusSearch => start_as::<SearchTask<CasPaxos>>(request),
-        TaskKind::LeaderlessSearch => start_as::<SearchTask<leaderless::WithOptions>>(request),
+        TaskKind::LeaderlessSearch => start_as::<SearchTask<Leaderless>>(request),
         TaskKind::MultiLeaderSearch => start_as::<SearchTask<MultiLeader>>(request),
         TaskKind::RaftSearch => start_as::<SearchTask<Raft>>(request),
-        TaskKind::SingleLeaderSearch => start_as::<SearchTask<WithOptions<SingleLeader>>>(request),
+        TaskKind::SingleLeaderSearch => start_as::<SearchTask<SingleLeader>>(request),
         TaskKind::RaftRuns => start_as::<RaftRuns>(request),
         TaskKind::Rebalancing => start_as::<rebalance::Setup>(request),
         TaskKind::Placement => start_as::<PlacementTask>(request),

@@ -146,10 +146,9 @@ fn a_search_in_a_worker_matches_the_main_thread() {
         assert_eq!(result, job::run(Search::new(spec.clone())), "{spec:?}");
         result.found.is_some()
     }
-    assert!(is_found(search_spec(leaderless::WithOptions::from(Leaderless::new(3, 1, 1)), Property::NoStaleRead)));
+    assert!(is_found(search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)));
     assert!(is_found(search_spec(MultiLeader::new(3), Property::NoAckedWriteLost)));
-    let single_leader = WithOptions { inner: SingleLeader::new(3), options: Default::default() };
-    assert!(is_found(search_spec(single_leader, Property::NoStaleRead)));
+    assert!(is_found(search_spec(SingleLeader::new(3), Property::NoStaleRead)));
     let consensus = CasPaxos { timeout: Tick(100_000), retry_pause_max: Tick(10_000), n_tries_max: 3 };
     let short = Scope { n_steps: 2, n_late: 0, n_long: 0, special: 1, can_stand: true };
     assert!(!is_found(SearchSpec { scope: short, ..search_spec(consensus, Property::Linearizable) }));
@@ -262,7 +261,7 @@ fn a_worker_failure_fails_every_batch_until_the_pool_resets() {
 fn a_worker_refuses_unsupported_or_malformed_requests() {
     let spec = SearchSpec {
         long: Some(DeepSearch::new(Tick(1))),
-        ..search_spec(leaderless::WithOptions::from(Leaderless::new(3, 1, 1)), Property::NoStaleRead)
+        ..search_spec(Leaderless::new(3, 1, 1), Property::NoStaleRead)
     };
     let unsupported = message::encode_request(&SearchTask::from(spec));
     for request in [unsupported.as_str(), "begin \u{1}", "begin ", "", RESUME] {

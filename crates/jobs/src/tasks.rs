@@ -14,11 +14,11 @@ use faultline_model::job::Job;
 use faultline_model::placement::rebalance::{self, Plan, PlanError, RebalanceOutcome};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless;
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials};
-use faultline_model::protocols::single_leader::{SingleLeader, WithOptions};
+use faultline_model::protocols::single_leader::SingleLeader;
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 use serde::de::DeserializeOwned;
@@ -45,7 +45,7 @@ impl Searchable for CasPaxos {
     const KIND: TaskKind = TaskKind::ConsensusSearch;
 }
 
-impl Searchable for leaderless::WithOptions {
+impl Searchable for Leaderless {
     const KIND: TaskKind = TaskKind::LeaderlessSearch;
 }
 
@@ -53,7 +53,7 @@ impl Searchable for MultiLeader {
     const KIND: TaskKind = TaskKind::MultiLeaderSearch;
 }
 
-impl Searchable for WithOptions<SingleLeader> {
+impl Searchable for SingleLeader {
     const KIND: TaskKind = TaskKind::SingleLeaderSearch;
 }
 

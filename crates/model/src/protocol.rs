@@ -201,34 +201,6 @@ impl<P: Protocol> EffectSink<P> for Vec<Effect<P>> {
     }
 }
 
-/// Passes a wrapped protocol's effects on as those of its wrapper `W`.
-struct Forward<'a, W>(&'a mut dyn EffectSink<W>);
-
-impl<W: Protocol, P: Protocol<Message = W::Message, Note = W::Note, Timer = W::Timer>> EffectSink<P>
-    for Forward<'_, W>
-{
-    fn apply_effect(&mut self, replica: u8, effect: Effect<P>) {
-        let effect = match effect {
-            Effect::Send(to, message) => Effect::Send(to, message),
-            Effect::Answer(client, answer) => Effect::Answer(client, answer),
-            Effect::Timer(delay, timer) => Effect::Timer(delay, timer),
-            Effect::Background(delay, timer) => Effect::Background(delay, timer),
-            Effect::Note(note) => Effect::Note(note),
-            Effect::Lead(term) => Effect::Lead(term),
-            Effect::Follow => Effect::Follow,
-        };
-        self.0.apply_effect(replica, effect);
-    }
-
-    fn is_reachable(&self, replica: u8, peer: u8) -> bool {
-        self.0.is_reachable(replica, peer)
-    }
-
-    fn controller(&mut self) -> Option<Controller<'_>> {
-        self.0.controller()
-    }
-}
-
 /// A handler's interface to the simulator: its identity, clock and RNG, and a sink for effects.
 pub struct Outbox<'a, P: Protocol> {
     /// This replica's id.
@@ -244,22 +216,6 @@ pub struct Outbox<'a, P: Protocol> {
 }
 
 impl<P: Protocol> Outbox<'_, P> {
-    /// Calls a handler of the protocol that this one wraps.
-    pub(crate) fn delegate<Inner>(&mut self, handler: impl FnOnce(&mut Outbox<Inner>))
-    where
-        Inner: Protocol<Message = P::Message, Note = P::Note, Timer = P::Timer>,
-    {
-        let Outbox { me, n_replicas, clock, now, .. } = *self;
-        handler(&mut Outbox {
-            me,
-            n_replicas,
-            clock,
-            now,
-            rng: &mut *self.rng,
-            effects: &mut Forward(&mut *self.effects),
-        });
-    }
-
     /// Asks a perfect failure detector whether `peer` is up, with no partition in either direction. Held and lost
     /// messages go unnoticed.
     pub(crate) fn can_reach(&self, peer: u8) -> bool {

@@ -3,7 +3,7 @@
 use faultline_model::history::{Operation, Outcome};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::single_leader::{
-    Failover, InSyncHistory, InSyncRules, Options, ProducerAcks, Replica, SingleLeader, WithOptions,
+    Failover, InSyncHistory, InSyncRules, ProducerAcks, Replica, SingleLeader,
 };
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
@@ -18,10 +18,9 @@ fn ms(ms: u64) -> Tick {
     Tick(ms * 1_000)
 }
 
-fn like_kafka(inner: SingleLeader, acks: ProducerAcks, min: u8, max_lag: Tick) -> WithOptions {
-    let mut options = Options::default();
-    options.in_sync = Some(InSyncRules::new(acks, min, max_lag));
-    WithOptions { inner, options }
+fn like_kafka(cluster: SingleLeader, acks: ProducerAcks, min: u8, max_lag: Tick) -> SingleLeader {
+    let in_sync = Some(InSyncRules::new(acks, min, max_lag));
+    SingleLeader { in_sync, ..cluster }
 }
 
 fn has(replica: &Replica, write: &Operation) -> bool {
@@ -29,7 +28,7 @@ fn has(replica: &Replica, write: &Operation) -> bool {
 }
 
 /// Generates runs under any faults, with `acks=all` and the minimum that `min` picks from 1 to the number of replicas.
-fn runs(failover: &'static str, min: fn(u8, u8) -> u8) -> impl Strategy<Value = (WithOptions, Setup)> {
+fn runs(failover: &'static str, min: fn(u8, u8) -> u8) -> impl Strategy<Value = (SingleLeader, Setup)> {
     let protocol = (2_u8..=5).prop_map(move |n| format!("single-leader n={n} retry=10 ping=7 {failover}")).boxed();
     let network = (select(&["1ms", "2ms..8ms"][..]), select(&[0, 20][..]), 0_u64..1000)
         .prop_map(|(latency, dup, seed)| {
@@ -38,10 +37,10 @@ fn runs(failover: &'static str, min: fn(u8, u8) -> u8) -> impl Strategy<Value = 
         .boxed();
     (scenarios(protocol, network, StepKinds::Any), 0_u8..5, select(&[3, 12, 40][..])).prop_map(
         move |(scenario, nth, lag)| {
-            let (AnyProtocol::SingleLeader(inner), setup) = parse(&scenario.text()) else {
+            let (AnyProtocol::SingleLeader(cluster), setup) = parse(&scenario.text()) else {
                 panic!("{}", scenario.text())
             };
-            (like_kafka(inner, ProducerAcks::All, min(inner.n, 1 + nth % inner.n), ms(lag)), setup)
+            (like_kafka(cluster, ProducerAcks::All, min(cluster.n, 1 + nth % cluster.n), ms(lag)), setup)
         },
     )
 }
@@ -51,7 +50,7 @@ proptest! {
     fn an_acknowledged_write_is_on_the_minimum_and_on_every_member_and_a_refused_one_nowhere(
         (protocol, setup) in runs("failover=off", |_, any| any),
     ) {
-        let min = usize::from(protocol.options.in_sync.unwrap().min_replicas);
+        let min = usize::from(protocol.in_sync.unwrap().min_replicas);
         let end = run(&protocol, &setup);
         for write in end.trace.operations.iter().filter(|it| it.action.is_write()) {
             if matches!(write.outcome, Outcome::Refused { .. }) {
@@ -109,7 +108,7 @@ fn the_number_of_copies_is_that_of_the_run_for_every_set_of_crashes() {
             let n_holders = replicas.iter().filter(|(replica, _)| has(replica, write)).count() as u8;
             let n_in_sync = 6 - crashed.count_ones() as u8;
             assert_eq!(
-                protocol.options.in_sync.unwrap().n_copies(n_in_sync),
+                protocol.in_sync.unwrap().n_copies(n_in_sync),
                 write.outcome.is_done().then_some(n_holders)
             );
         }
@@ -131,19 +130,19 @@ fn a_follower_leaves_after_the_maximum_lag_and_returns_once_it_has_caught_up() {
 }
 
 /// Runs `n` replicas under a controller, with `acks=all` and a minimum of one.
-fn run_with_controller(n: u8, steps: &str) -> Run<WithOptions> {
+fn run_with_controller(n: u8, steps: &str) -> Run<SingleLeader> {
     let failover = Failover { ping: ms(20), timeout: ms(30), majority: true, fencing: true, startup: Tick::ZERO };
-    let inner = SingleLeader { failover: Some(failover), ..SingleLeader::new(n) };
-    let protocol = like_kafka(inner, ProducerAcks::All, 1, ms(15));
+    let cluster = SingleLeader { failover: Some(failover), ..SingleLeader::new(n) };
+    let protocol = like_kafka(cluster, ProducerAcks::All, 1, ms(15));
     let setup = Setup::from_steps(&protocol, steps).unwrap();
     run(&protocol, &Setup { patience: ms(100), ..setup })
 }
 
-fn leaders(end: &Run<WithOptions>) -> Vec<u8> {
+fn leaders(end: &Run<SingleLeader>) -> Vec<u8> {
     end.replicas.iter().filter_map(|(replica, _)| Some(replica.leads()?.leader)).collect()
 }
 
-fn outcomes(end: &Run<WithOptions>) -> Vec<String> {
+fn outcomes(end: &Run<SingleLeader>) -> Vec<String> {
     end.trace.operations.iter().map(outcome).collect()
 }
 

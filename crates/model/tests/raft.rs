@@ -226,7 +226,7 @@ fn a_partial_partition_disrupts_the_leader_without_pre_vote() {
 
 #[test]
 fn leader_stickiness_protects_the_leader_during_a_partial_partition() {
-    let sticky = Raft::new(3).with_leader_stickiness(true);
+    let sticky = Raft { has_sticky_leader: true, ..Raft::new(3) };
     for seed in 0..100 {
         let elections = |steps| leadership_intervals(&run(&sticky, &setup(seed, 3, steps)).trace).len() - 1;
         assert_eq!(elections("0 partition r0 | r2;10..2990/50 write c1 x"), 0, "seed {seed}");

@@ -5,7 +5,7 @@ use faultline_model::checks::{Verdict, WriteOrder, consistent_prefix, monotonic_
 use faultline_model::explore::{Explored, Faults, Scope, State, explore};
 use faultline_model::history::Operation;
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::single_leader::{Entry, Failover, Options, Reads, Replica, SingleLeader, WithOptions};
+use faultline_model::protocols::single_leader::{Entry, Failover, Reads, Replica, SingleLeader};
 use faultline_model::scenario::{Action, ClientRequest, Step};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Run, run};
@@ -120,11 +120,9 @@ fn at_their_own_replicas(mut scenario: TestScenario) -> TestScenario {
 }
 
 /// Runs a scenario with a leader that hides unacknowledged writes.
-fn run_hiding(scenario: &TestScenario) -> (WithOptions, Run<WithOptions>) {
+fn run_hiding(scenario: &TestScenario) -> (SingleLeader, Run<SingleLeader>) {
     let (AnyProtocol::SingleLeader(inner), setup) = parse(&scenario.text()) else { panic!("{}", scenario.text()) };
-    let mut options = Options::default();
-    options.hides_unacknowledged = true;
-    let protocol = WithOptions { inner, options };
+    let protocol = SingleLeader { hides_unacknowledged: true, ..inner };
     (protocol, run(&protocol, &setup))
 }
 

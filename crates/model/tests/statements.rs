@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use expect_test::{Expect, expect};
 use faultline_model::replication_log::{
-    Applied, LINES_MAX, LogKind, Options, ReplayOutcome, Replication, Row, STORAGE_VERSION, Script, Setting,
-    Substitutes, Table, parse_script, replicate, run, time_of_day,
+    Applied, LINES_MAX, LogKind, ReplayOutcome, Replication, Row, STORAGE_VERSION, Script, Setting,
+    Substitutes, Table, parse_script, replicate, time_of_day,
 };
 use proptest::prelude::*;
 
@@ -17,6 +17,10 @@ const CALLS_AND_IDS: LogKind = LogKind::Statement(Substitutes::CallsAndIds);
 /// Asserts the log, the leader's table and the differences on a single follower.
 fn check(script: &str, kind: LogKind, expect: Expect) {
     expect.assert_eq(&replay_text(&run_script(script, Setting { n_followers: 1, ..Setting::new(kind, 7) })));
+}
+
+fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
+    replicate(script, setting).outcome
 }
 
 fn run_script(script: &str, setting: Setting) -> ReplayOutcome {
@@ -325,9 +329,7 @@ fn the_seed_determines_the_result() {
 }
 
 fn replicate_script(script: &str, kind: LogKind, lag_ms: Option<u16>, n_older_rows: u32) -> Replication {
-    let mut options = Options::default();
-    (options.lag_ms, options.n_older_rows) = (lag_ms, n_older_rows);
-    replicate(&script.parse().expect("a script"), &Setting::new(kind, 1), options)
+    replicate(&script.parse().expect("a script"), &Setting { lag_ms, n_older_rows, ..Setting::new(kind, 1) })
 }
 
 #[test]
@@ -539,7 +541,7 @@ proptest! {
             latest.into_values().flatten().collect::<Vec<Row>>()
         };
         for kind in [STATEMENT, CALLS, CALLS_AND_IDS, LogKind::Row, LogKind::WriteAhead] {
-            let Replication { outcome, entries, .. } = replicate(&script, &Setting::new(kind, seed), Options::default());
+            let Replication { outcome, entries, .. } = replicate(&script, &Setting::new(kind, seed));
             prop_assert_eq!(rebuild(entries.iter().map(|entry| &entry.leader).collect()), outcome.leader.rows());
             prop_assert_eq!(rebuild(entries.iter().flat_map(|entry| &entry.follower).collect()), outcome.followers[0].rows());
         }

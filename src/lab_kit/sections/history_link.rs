@@ -8,10 +8,10 @@ use std::fmt::Write;
 use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
 use faultline_model::protocol::Protocol;
 use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless::{self, Leaderless};
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
-use faultline_model::protocols::raft::RaftWithLogs;
-use faultline_model::protocols::single_leader::{Batched, SingleLeader, WithOptions};
+use faultline_model::protocols::raft::Raft;
+use faultline_model::protocols::single_leader::SingleLeader;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 use yew::prelude::*;
@@ -103,12 +103,10 @@ pub fn operations_of(trace: &dyn Any) -> &[Operation] {
     }
     let protocols = [
         of::<Leaderless>,
-        of::<leaderless::WithOptions>,
         of::<CasPaxos>,
         of::<SingleLeader>,
-        of::<WithOptions<Batched>>,
         of::<MultiLeader>,
-        of::<RaftWithLogs>,
+        of::<Raft>,
     ];
     protocols.iter().find_map(|of| of(trace)).unwrap_or_default()
 }

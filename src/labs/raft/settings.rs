@@ -4,7 +4,7 @@ use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::raft::{
-    InitialLogs, ParseLogsError, Raft, RaftWithLogs, SafetyRule, SafetyRules, trials,
+    InitialLogs, ParseLogsError, Raft, SafetyRule, SafetyRules, trials,
 };
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
@@ -100,13 +100,14 @@ impl RaftConfig {
             rules: self.rules,
             has_pre_vote: self.has_pre_vote,
             bystander: self.bystander,
+            has_sticky_leader: self.has_sticky_leader,
+            initial_logs: self.logs.clone(),
         }
-        .with_leader_stickiness(self.has_sticky_leader)
     }
 
-    /// Returns the protocol configuration with the initial logs.
-    pub fn protocol_with_logs(&self) -> RaftWithLogs {
-        RaftWithLogs { raft: self.protocol(), logs: self.logs.clone() }
+    /// Returns the protocol without the given logs, as the search and the thousand runs use it.
+    pub fn protocol_without_logs(&self) -> Raft {
+        Raft { initial_logs: None, ..self.protocol() }
     }
 
     /// Sets the initial logs, and with them the number of servers.

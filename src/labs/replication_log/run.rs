@@ -1,16 +1,13 @@
 //! Runs the replication-log model and fingerprints its result.
 
 use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::replication_log::{Column, Options, ReplayOutcome, Replication, Row, Table, replicate};
+use faultline_model::replication_log::{Column, ReplayOutcome, Replication, Row, Table, replicate};
 
 use super::settings::LogConfig;
 
 /// Returns the leader's log, each entry's effects, and the resulting table of every replica.
 pub fn replication(config: &LogConfig) -> Replication {
-    let mut options = Options::default();
-    options.lag_ms = (config.lag_s > 0).then(|| u16::from(config.lag_s) * 1_000);
-    options.n_older_rows = config.n_older_rows;
-    replicate(&config.statements, &config.setting(), options)
+    replicate(&config.statements, &config.setting())
 }
 
 /// Counts the rows in which a follower differs from the leader. B is follower 1.

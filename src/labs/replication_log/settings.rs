@@ -92,8 +92,14 @@ impl LogConfig {
             LogFormat::WriteAhead => LogKind::WriteAhead,
         };
         let follower_version = STORAGE_VERSION + u8::from(self.is_upgraded);
-        let defaults = replication_log::Setting::new(kind, self.seed);
-        replication_log::Setting { n_followers: self.followers, follower_version, ..defaults }
+        replication_log::Setting {
+            kind,
+            n_followers: self.followers,
+            follower_version,
+            seed: self.seed,
+            lag_ms: (self.lag_s > 0).then(|| u16::from(self.lag_s) * 1_000),
+            n_older_rows: self.n_older_rows,
+        }
     }
 }
 

@@ -27,7 +27,7 @@ pub fn history(config: &LeaderConfig, until: Tick) -> InSyncHistory {
     }
     if config.scenario.live.until.is_some() {
         let phases: Vec<_> = phases(config).iter().map(|(from, config)| config.phase(*from)).collect();
-        play(&config.live_setup(), &phases, until, &mut |moment| history.observe(moment.at, &moment.state.inner));
+        play(&config.live_setup(), &phases, until, &mut |moment| history.observe(moment.at, moment.state));
     } else {
         run_watched(&config.protocol(), &config.setup(), &mut |moment| history.observe(moment.at, moment.state));
     }

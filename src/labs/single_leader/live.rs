@@ -11,7 +11,7 @@ use faultline_model::closed_loop::{Phase, RequestTarget, Round, play};
 use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::history::Value;
 use faultline_model::protocols::single_leader::{
-    Batched, InSyncHistory, Message, ProducerAcks, Reads, Replica, WithOptions,
+    InSyncHistory, Message, ProducerAcks, Reads, Replica, SingleLeader,
 };
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
@@ -52,13 +52,13 @@ impl LiveRun for LeaderConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let phases: Vec<Phase<WithOptions<Batched>>> =
+        let phases: Vec<Phase<SingleLeader>> =
             phases.iter().map(|(from, config)| config.phase(*from)).collect();
 
         let mut servers = ServerRecorder::new(config.followers + 1);
         let mut elections = Elections::default();
         let run = play(&config.live_setup(), &phases, until, &mut |moment| {
-            servers.observe(moment.at, moment.replica, &moment.state.inner, moment.is_up);
+            servers.observe(moment.at, moment.replica, moment.state, moment.is_up);
             elections.observe(moment);
         });
 
@@ -68,7 +68,7 @@ impl LiveRun for LeaderConfig {
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<WithOptions<Batched>>(&*traces[0])
+        trace_fingerprint::<SingleLeader>(&*traces[0])
     }
 }
 
@@ -115,7 +115,7 @@ impl ServerRecorder {
     }
 }
 
-fn view_model(trace: Rc<Trace<WithOptions<Batched>>>, facts: Rc<RunFacts>, logs: LogRecorder) -> LiveViewModel {
+fn view_model(trace: Rc<Trace<SingleLeader>>, facts: Rc<RunFacts>, logs: LogRecorder) -> LiveViewModel {
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, REFUSED);
 
     // An entry in the leader's log counts as committed unless another leader takes over. `collect` would link a sort.
@@ -224,17 +224,16 @@ impl LeaderConfig {
         with_clients(self.setup(), 2, Tick::from_millis(6), CLIENT_TIMEOUT)
     }
 
-    pub(super) fn phase(&self, from: Tick) -> Phase<WithOptions<Batched>> {
-        let WithOptions { mut inner, options } = self.protocol();
+    pub(super) fn phase(&self, from: Tick) -> Phase<SingleLeader> {
+        let mut protocol = self.protocol();
         // A follower would otherwise forward Ben's read to the leader.
-        if self.reader.asks_followers() && inner.reads == Reads::Leader {
-            inner.reads = Reads::Any;
+        if self.reader.asks_followers() && protocol.reads == Reads::Leader {
+            protocol.reads = Reads::Any;
         }
 
         let batch = if self.kafka.is_some() { KAFKA_BATCH } else { BATCH };
-        let pause = if self.n_awaited() == 0 { batch } else { Tick::ZERO };
-        let inner = Batched { inner, pause };
-        Phase { from, protocol: WithOptions { inner, options }, round: self.round() }
+        protocol.batch_delay = if self.n_awaited() == 0 { batch } else { Tick::ZERO };
+        Phase { from, protocol, round: self.round() }
     }
 
     fn round(&self) -> Round {

@@ -1,7 +1,7 @@
 //! Table of every replica's log at the playhead, with a row per replica and a column per log index.
 
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::single_leader::{Entry, Note, Replica, WithOptions};
+use faultline_model::protocols::single_leader::{Entry, Note, Replica, SingleLeader};
 use faultline_model::tick::Tick;
 use faultline_model::trace::EventKind;
 use faultline_model::world::{Run, run_until};
@@ -67,7 +67,7 @@ pub fn logs(config: &LeaderConfig, at: Tick) -> ReplicaLogs {
     replicas.map(log).collect()
 }
 
-fn cell(entry: &Entry, status: EntryStatus, run: &Run<WithOptions>) -> EntryView {
+fn cell(entry: &Entry, status: EntryStatus, run: &Run<SingleLeader>) -> EntryView {
     let is_acked = |op: OpId| {
         let operation = run.trace.operations.get(op.0 as usize);
         operation.is_some_and(|operation| operation.outcome.is_answer())
@@ -80,7 +80,7 @@ fn cell(entry: &Entry, status: EntryStatus, run: &Run<WithOptions>) -> EntryView
 }
 
 /// Returns the entries that a replica has discarded, with their 1-based log indices.
-fn discarded(run: &Run<WithOptions>, id: u8) -> impl Iterator<Item = (usize, &Entry)> {
+fn discarded(run: &Run<SingleLeader>, id: u8) -> impl Iterator<Item = (usize, &Entry)> {
     run.trace.events.iter().filter_map(move |event| match event.what {
         EventKind::Noted { replica, note } if replica == id => match run.trace.notes.get(note as usize)? {
             Note::Discards { entry, index, .. } => Some((*index as usize, entry)),

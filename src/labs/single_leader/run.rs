@@ -5,7 +5,7 @@ use faultline_model::counterexample::{Scope, SearchSpec};
 use faultline_model::history::Operation;
 use faultline_model::leadership::{LeadershipInterval, leadership_intervals, without_able_leader};
 use faultline_model::maths::latency::Latency;
-use faultline_model::protocols::single_leader::{Failover, WithOptions};
+use faultline_model::protocols::single_leader::{Failover, SingleLeader};
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
@@ -77,7 +77,7 @@ impl Variant {
 }
 
 /// Returns the specification of a search for a counterexample to `property`.
-pub fn search_spec(config: &LeaderConfig, property: Property) -> SearchSpec<WithOptions> {
+pub fn search_spec(config: &LeaderConfig, property: Property) -> SearchSpec<SingleLeader> {
     let spec = SearchSpec::new(config.protocol(), config.setup(), config.followers + 1, property);
     SearchSpec { scope: Scope { special: 1, ..spec.scope }, ..spec }
 }

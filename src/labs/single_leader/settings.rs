@@ -4,7 +4,7 @@ use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::single_leader::{
-    Apply, Failover, InSyncRules, Options, ProducerAcks, Reads, SingleLeader, WithOptions,
+    Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader,
 };
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
@@ -102,7 +102,10 @@ pub struct LeaderConfig {
     pub routing: Routing,
     pub has_failover: bool,
     pub failover: Failover,
-    pub options: Options,
+    /// See [`SingleLeader::hides_unacknowledged`].
+    pub hides_unacknowledged: bool,
+    /// See [`SingleLeader::isolates_leaders`].
+    pub isolates_leaders: bool,
     /// Service time of a write at the leader.
     pub service: Tick,
     pub latency: Latency,
@@ -134,7 +137,8 @@ impl Default for LeaderConfig {
                 fencing: true,
                 startup: Tick::ZERO,
             },
-            options: Options::default(),
+            hides_unacknowledged: false,
+            isolates_leaders: false,
             service: Tick::ZERO,
             latency: Latency::Constant(Tick::from_millis(2)),
             loss: Decimal::default(),
@@ -146,8 +150,8 @@ impl Default for LeaderConfig {
 
 impl LeaderConfig {
     /// Returns the single-leader protocol.
-    pub fn protocol(&self) -> WithOptions {
-        let inner = SingleLeader {
+    pub fn protocol(&self) -> SingleLeader {
+        SingleLeader {
             acks: self.acks,
             lag: self.lag,
             apply: self.apply,
@@ -155,11 +159,11 @@ impl LeaderConfig {
             failover: self.has_failover.then_some(self.failover),
             service: self.service,
             retry: RETRY,
+            hides_unacknowledged: self.hides_unacknowledged,
+            isolates_leaders: self.isolates_leaders,
+            in_sync: self.in_sync_rules(),
             ..SingleLeader::new(self.followers + 1)
-        };
-        let mut options = self.options;
-        options.in_sync = self.in_sync_rules();
-        WithOptions { inner, options }
+        }
     }
 
     pub fn in_sync_rules(&self) -> Option<InSyncRules> {
@@ -173,7 +177,7 @@ impl LeaderConfig {
 
     /// Returns the fewest followers that any acknowledged write is on.
     pub fn min_followers(&self) -> u8 {
-        self.protocol().options.min_followers(self.acks)
+        self.protocol().min_followers()
     }
 
     /// Returns the number of followers that a write waits for while nothing has failed.
@@ -286,7 +290,7 @@ impl Config for LeaderConfig {
             "visible",
             strings::VISIBILITY_LABEL,
             &ChoiceSetting {
-                lens: lens!(options.hides_unacknowledged),
+                lens: lens!(hides_unacknowledged),
                 choices: VISIBILITY,
                 name: strings::visibility,
             },
@@ -325,7 +329,7 @@ impl Config for LeaderConfig {
         row(
             "rivals",
             strings::RIVALS_LABEL,
-            &ChoiceSetting { lens: lens!(options.isolates_leaders), choices: RIVALS, name: strings::rivals },
+            &ChoiceSetting { lens: lens!(isolates_leaders), choices: RIVALS, name: strings::rivals },
         )
         .link_only("replacing"),
         row(

@@ -11,7 +11,7 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::picture::view_model::{BreakerView, ServerState, Snapshot, UserResult, sum_last_second};
-use super::run::Run;
+use super::run::{Run, predicted_recovery};
 use super::run::mitigations::TrialResult;
 use super::settings::BreakerChoice;
 use crate::lab_kit::goals::ConditionText;
@@ -528,7 +528,7 @@ fn closed_form(run: &Run) -> String {
         return NO_INCIDENT.to_owned();
     }
 
-    let prediction = match run.inputs.closed_form() {
+    let prediction = match predicted_recovery(run.settings()) {
         None => return "no formula".to_owned(),
         Some(ClosedForm::Harmless) => "the outage is too short to start a storm".to_owned(),
         Some(ClosedForm::Back(after)) => in_seconds(after, 0),

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::picture::Picture;
 use super::picture::caption::caption;
 use super::picture::chart::{ChartProps, chart};
-use super::run::{Inputs, Run, RunJob, simulate};
+use super::run::{Run, RunJob, run_settings, simulate};
 use super::settings::presses::Press;
 use super::settings::{AT, RUN_MAX, StormConfig};
 use super::strings;
@@ -52,8 +52,8 @@ lazy_rest! { static REST: StormRest = storm_rest(StormRest { tabs: tabs::render_
 #[component]
 pub fn StormLab() -> Html {
     let session = use_session::<StormConfig>();
-    let inputs = Inputs::new(&session.config);
-    let job = use_job(inputs.clone(), || Some(RunJob::new(&inputs)));
+    let settings = run_settings(&session.config);
+    let job = use_job(settings.clone(), || Some(RunJob::new(&settings)));
     let layout = use_layout(&session);
     let finished = job.output.as_ref().map(Identity::of);
     let prepared = use_memo(finished, |_| job.output.as_ref().map(|run| (run.clone(), run.trace_index())));

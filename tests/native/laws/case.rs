@@ -30,7 +30,7 @@ impl Case {
         let report = config.summary().text.replace('\u{a0}', " ");
         let is_live = report.starts_with("Live run");
         let requests = match live.filter(|_| is_live) {
-            Some(live) => requests::from_traces(&(live.traces)(&config)),
+            Some(live) => requests::from_traces(C::LAB, &(live.traces)(&config)),
             None => requests::from_log(&report),
         };
         let initial = values_of(&C::from_query(if is_live { "live=on" } else { "" }).0);

@@ -37,15 +37,15 @@ fn of_protocol<P: Protocol + 'static>(trace: &AnyTrace, system: &str) -> Vec<Req
     trace.downcast_ref::<Trace<P>>().into_iter().flat_map(|trace| &trace.operations).filter_map(request).collect()
 }
 
-pub fn from_traces(traces: &[AnyTrace]) -> Vec<Request> {
+pub fn from_traces(lab: &str, traces: &[AnyTrace]) -> Vec<Request> {
+    let leaderless_prefix = if lab == "cap" { "AP: " } else { "" };
     let requests = |trace| {
         [
             of_protocol::<caspaxos::CasPaxos>(trace, "CP: "),
-            of_protocol::<leaderless::Leaderless>(trace, "AP: "),
-            of_protocol::<leaderless::WithOptions>(trace, ""),
+            of_protocol::<leaderless::Leaderless>(trace, leaderless_prefix),
             of_protocol::<multi_leader::MultiLeader>(trace, ""),
-            of_protocol::<raft::RaftWithLogs>(trace, ""),
-            of_protocol::<single_leader::WithOptions<single_leader::Batched>>(trace, ""),
+            of_protocol::<raft::Raft>(trace, ""),
+            of_protocol::<single_leader::SingleLeader>(trace, ""),
         ]
     };
     traces.iter().flat_map(requests).flatten().collect()

@@ -244,6 +244,6 @@ lab_tests!(
     cap: cap_runs,
     single_leader: one_system!(protocol),
     multi_leader: one_system!(protocol),
-    raft: one_system!(protocol_with_logs),
+    raft: one_system!(protocol),
     store: store_runs
 );

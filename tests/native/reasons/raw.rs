@@ -57,10 +57,9 @@ impl RawRun {
         let candidates = [
             recording::<caspaxos::CasPaxos>(trace),
             recording::<leaderless::Leaderless>(trace),
-            recording::<leaderless::WithOptions>(trace),
             recording::<multi_leader::MultiLeader>(trace),
-            recording::<raft::RaftWithLogs>(trace),
-            recording::<single_leader::WithOptions<single_leader::Batched>>(trace),
+            recording::<raft::Raft>(trace),
+            recording::<single_leader::SingleLeader>(trace),
         ];
         RawRun::new(&*candidates.into_iter().flatten().next().expect("a known protocol"))
     }

@@ -94,7 +94,12 @@ impl RunFacts {
 
     /// Follows a request's messages until it is answered, or until its client gives up.
     pub(super) fn exchange(&self, operation: &Operation) -> Exchange {
-        let mut exchange = Exchange::new(self.source.rules(operation), !operation.action.is_write());
+        let mut rules = self.source.rules(operation);
+        if self.has_own_copies && rules.needs == Needs::Replicas(1) {
+            rules.needs = Needs::OwnCopy;
+        }
+
+        let mut exchange = Exchange::new(rules, !operation.action.is_write());
         for event in self.events_between(operation.invoked, operation.returned.unwrap_or(Tick(u64::MAX))) {
             if event.what == EventKind::Returned(operation.id) || exchange.answer.is_some() {
                 break;

@@ -71,6 +71,8 @@ pub struct RunFacts {
     losses: Vec<Loss>,
     anomalies: Vec<Anomaly>,
     initial_value: i64,
+    /// See [`Self::with_own_copies`].
+    has_own_copies: bool,
     /// Those of each replica are in time order.
     discards: Vec<Discard>,
     /// The events of the faults and repairs, once a moment has needed them.
@@ -111,6 +113,7 @@ impl RunFacts {
             losses: Vec::new(),
             anomalies: Vec::new(),
             initial_value: 0,
+            has_own_copies: false,
             discards: Vec::new(),
             disturbances: OnceCell::new(),
         }
@@ -132,6 +135,12 @@ impl RunFacts {
     /// Sets the number that every replica holds before the run's first write. It is 0 unless this is called.
     pub fn with_initial_value(self, initial_value: i64) -> RunFacts {
         RunFacts { initial_value, ..self }
+    }
+
+    /// Describes a quorum of one replica as the coordinator's own copy. That is right if every coordinator is a replica
+    /// whose own reply comes first.
+    pub fn with_own_copies(self) -> RunFacts {
+        RunFacts { has_own_copies: true, ..self }
     }
 
     /// Returns the number that a read has seen if it has seen no write of this run.

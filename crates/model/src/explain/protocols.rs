@@ -3,21 +3,26 @@
 use super::{Discard, Explainable, Needs, Role, Rules, Term};
 use crate::history::{Command, Operation};
 use crate::ids::{OpId, REPLICAS_MAX};
-use crate::protocol::Protocol;
 use crate::protocols::caspaxos::{self, Ballot, CasPaxos};
 use crate::protocols::leaderless::{self, Leaderless};
 use crate::protocols::multi_leader::{self, MultiLeader, Topology};
-use crate::protocols::raft::{self, AppendResult, RaftWithLogs, SafetyRule};
-use crate::protocols::single_leader::{self, Batched, ProducerAcks, SingleLeader};
+use crate::protocols::raft::{self, AppendResult, Raft, SafetyRule};
+use crate::protocols::single_leader::{self, ProducerAcks, SingleLeader};
 use crate::quorum_system::Quorum;
 use crate::trace::Trace;
 
 impl Explainable for Leaderless {
     fn rules(&self, operation: &Operation) -> Rules {
-        let mut rules = counted_rules(self, operation);
-        // Every coordinator is then a replica, and its own reply comes first.
-        if rules.needs == Needs::Replicas(1) && self.spares == 0 {
-            rules.needs = Needs::OwnCopy;
+        let is_write = operation.action.is_write();
+        let size = if is_write { self.w } else { self.r };
+        let mut rules = Rules::new(Needs::Replicas(size), self.n);
+        rules.servers = (1 << self.n_replicas()) - 1;
+        rules.quorum = Some(Quorum::from_count(size.into(), rules.servers));
+
+        if let Some(quorums) = &self.quorums {
+            let quorum = if is_write { &quorums.write } else { &quorums.read };
+            rules.needs = if quorum.votes_of(0).is_some() { Needs::Votes(size) } else { Needs::Sets };
+            rules.quorum = Some(quorum.clone());
         }
         rules
     }
@@ -51,41 +56,9 @@ impl Explainable for Leaderless {
     fn discards(replica: &leaderless::Replica) -> &[Discard] {
         replica.discards.as_slice()
     }
-}
-
-fn counted_rules(protocol: &Leaderless, operation: &Operation) -> Rules {
-    let size = if operation.action.is_write() { protocol.w } else { protocol.r };
-    let mut rules = Rules::new(Needs::Replicas(size), protocol.n);
-    rules.servers = (1 << (protocol.n + protocol.spares)) - 1;
-    rules.quorum = Some(Quorum::from_count(size.into(), rules.servers));
-    rules
-}
-
-impl Explainable for leaderless::WithOptions {
-    fn rules(&self, operation: &Operation) -> Rules {
-        let mut rules = counted_rules(&self.inner, operation);
-        if let (Some(quorums), Needs::Replicas(size)) = (&self.options.quorums, rules.needs) {
-            let quorum = if operation.action.is_write() { &quorums.write } else { &quorums.read };
-            rules.needs = if quorum.votes_of(0).is_some() { Needs::Votes(size) } else { Needs::Sets };
-            rules.quorum = Some(quorum.clone());
-        }
-        rules
-    }
-
-    fn role(message: &leaderless::Message, operation: &Operation) -> Option<Role> {
-        Leaderless::role(message, operation)
-    }
-
-    fn carries(message: &leaderless::Message, write: OpId) -> bool {
-        Leaderless::carries(message, write)
-    }
-
-    fn discards(replica: &leaderless::Replica) -> &[Discard] {
-        Leaderless::discards(replica)
-    }
 
     fn server(&self, replica: u8) -> Option<u8> {
-        self.options.first_client.is_none_or(|first| replica < first).then_some(replica)
+        self.first_client.is_none_or(|first| replica < first).then_some(replica)
     }
 }
 
@@ -114,54 +87,18 @@ impl Explainable for CasPaxos {
     }
 }
 
-/// The protocols that [`single_leader::WithOptions`] wraps.
-pub trait SingleLeaderVariant {
-    type State;
-
-    fn settings(&self) -> &SingleLeader;
-    fn state(replica: &Self::State) -> &single_leader::Replica;
-}
-
-impl SingleLeaderVariant for SingleLeader {
-    type State = single_leader::Replica;
-
-    fn settings(&self) -> &SingleLeader {
-        self
-    }
-
-    fn state(replica: &Self::State) -> &single_leader::Replica {
-        replica
-    }
-}
-
-impl SingleLeaderVariant for Batched {
-    type State = <Batched as Protocol>::Replica;
-
-    fn settings(&self) -> &SingleLeader {
-        &self.inner
-    }
-
-    fn state(replica: &Self::State) -> &single_leader::Replica {
-        &replica.inner
-    }
-}
-
-impl<P: SingleLeaderVariant + Clone + 'static> Explainable for single_leader::WithOptions<P>
-where
-    Self: Protocol<Message = single_leader::Message, Replica = P::State>,
-{
+impl Explainable for SingleLeader {
     const ELECTS: bool = true;
 
     fn rules(&self, operation: &Operation) -> Rules {
-        let settings = self.inner.settings();
-        let needs = match self.options.in_sync {
+        let needs = match self.in_sync {
             _ if !operation.action.is_write() => Needs::OwnCopy,
             Some(rules) if rules.acks == ProducerAcks::All => Needs::InSync(rules.min_replicas),
-            None if settings.acks > 0 => Needs::Followers(settings.acks),
+            None if self.acks > 0 => Needs::Followers(self.acks),
             _ => Needs::OwnCopy,
         };
-        let mut rules = Rules::new(needs, settings.n);
-        rules.has_fencing = settings.failover.is_none_or(|failover| failover.fencing);
+        let mut rules = Rules::new(needs, self.n);
+        rules.has_fencing = self.failover.is_none_or(|failover| failover.fencing);
         rules
     }
 
@@ -182,13 +119,13 @@ where
         matches!(message, single_leader::Message::Append { entries, .. } if entries.iter().any(|entry| entry.op == write))
     }
 
-    fn leadership(replica: &P::State) -> Option<u32> {
+    fn leadership(replica: &single_leader::Replica) -> Option<u32> {
         // Of two leaders with the same term number, the one with the higher id prevails.
-        P::state(replica).leads().map(|term| u32::from(term.number) << 8 | u32::from(term.leader))
+        replica.leads().map(|term| u32::from(term.number) << 8 | u32::from(term.leader))
     }
 
-    fn logged(replica: &P::State) -> Vec<OpId> {
-        P::state(replica).entries().map(|(entry, _)| entry.op).collect()
+    fn logged(replica: &single_leader::Replica) -> Vec<OpId> {
+        replica.entries().map(|(entry, _)| entry.op).collect()
     }
 }
 
@@ -229,14 +166,14 @@ fn relay(protocol: &MultiLeader, origin: u8, replica: u8) -> Option<u8> {
     (sender != origin && replica != origin).then_some(sender)
 }
 
-impl Explainable for RaftWithLogs {
+impl Explainable for Raft {
     const ELECTS: bool = true;
 
     fn rules(&self, operation: &Operation) -> Rules {
-        let has_rule = |rule| self.raft.rules.has(rule);
+        let has_rule = |rule| self.rules.has(rule);
         let is_early = operation.action.is_write() && !has_rule(SafetyRule::CommitFirst);
-        let is_alone = is_early || self.raft.quorum_size() == 1;
-        let mut rules = Rules::new(if is_alone { Needs::OwnCopy } else { Needs::Majority }, self.raft.n);
+        let is_alone = is_early || self.quorum_size() == 1;
+        let mut rules = Rules::new(if is_alone { Needs::OwnCopy } else { Needs::Majority }, self.n);
         rules.erases_logs = !has_rule(SafetyRule::KeepLog);
         rules
     }

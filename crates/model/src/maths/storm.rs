@@ -132,11 +132,11 @@ mod tests {
 
     const N_RUNS: u64 = 20;
     /// Long enough for every run that recovers at all.
-    const LONG: Settings = Settings { end: Tick(320_000_000), ..Settings::DEFAULT };
+    fn long() -> Settings { Settings { end: Tick(320_000_000), ..Settings::DEFAULT } }
 
     /// Returns the recovery times in seconds of `n_runs` seeds, omitting runs that do not recover.
     fn recovery_times(settings: &Settings, n_runs: u64) -> Vec<f64> {
-        let runs = (0..n_runs).map(|seed| job::run(ServiceJob::new(&Settings { seed, ..*settings })).recovery);
+        let runs = (0..n_runs).map(|seed| job::run(ServiceJob::new(&Settings { seed, ..settings.clone() })).recovery);
         runs.filter_map(|recovery| match recovery {
             Recovery::After(after) => Some(after.0 as f64 / 1e6),
             Recovery::NeverDown => Some(0.0),
@@ -150,7 +150,7 @@ mod tests {
     #[test]
     fn a_storm_ends_by_itself_only_below_half_the_capacity() {
         for (asked_per_s, range) in [(100, [14.0, 19.0]), (120, [25.0, 37.0]), (140, [91.0, 153.0])] {
-            let settings = Settings { asked_per_s, ..LONG };
+            let settings = Settings { asked_per_s, ..long() };
             let after = recovery_times(&settings, N_RUNS);
             assert_eq!(after.len() as u64, N_RUNS, "{asked_per_s} a second");
             let mean = Mean::from_samples(after.iter().copied()).expect("several runs");
@@ -161,12 +161,12 @@ mod tests {
             assert!((mean.value - 0.5 - seconds).abs() < mean.half + 1.0, "{seconds} s against {mean:?}");
         }
         for asked_per_s in [155, 280] {
-            let settings = Settings { asked_per_s, ..LONG };
+            let settings = Settings { asked_per_s, ..long() };
             assert_eq!(recovery_times(&settings, N_RUNS), Vec::<f64>::new(), "{asked_per_s} a second");
             assert_eq!(closed_form(&settings), Some(ClosedForm::Never));
         }
         assert_eq!(
-            closed_form(&Settings { asked_per_s: 149, ..LONG }).map(|predicted| predicted == ClosedForm::Never),
+            closed_form(&Settings { asked_per_s: 149, ..long() }).map(|predicted| predicted == ClosedForm::Never),
             Some(false)
         );
     }
@@ -175,7 +175,7 @@ mod tests {
     #[test]
     fn storm_ends_if_the_retries_fit_the_spare_capacity() {
         for (percent, n_retries, ends) in [(5, 14.0, true), (7, 19.6, true), (8, 22.4, false), (10, 28.0, false)] {
-            let settings = Settings { budget_percent: Some(percent), ..LONG };
+            let settings = Settings { budget_percent: Some(percent), ..long() };
             assert!((load_in_storm(&settings) - 280.0 - n_retries).abs() < 1e-9, "{percent} %");
             assert_eq!(matches!(closed_form(&settings), Some(ClosedForm::Back(_))), ends, "{percent} %");
         }
@@ -186,7 +186,7 @@ mod tests {
     fn outage_tips_the_service_once_its_backlog_exceeds_the_timeout() {
         assert_eq!(tipping_outage(&Settings::DEFAULT), Tick(1_071_429));
         for (outage_ms, n_reference) in [(900, 4), (1_000, 17), (1_100, 20)] {
-            let settings = Settings { trouble_for: Tick(outage_ms * 1_000), ..LONG };
+            let settings = Settings { trouble_for: Tick(outage_ms * 1_000), ..long() };
             let n_down = N_RUNS as usize - recovery_times(&settings, N_RUNS).len();
             let (low, high) = wilson(n_reference, N_RUNS as u32);
             let share = n_down as f64 / N_RUNS as f64;
@@ -203,10 +203,10 @@ mod tests {
     #[test]
     fn bounded_queue_lifo_breaker_or_deadlines_end_the_storm() {
         let table = [
-            (Settings { queue_max: Some(100), ..LONG }, 1.0),
-            (Settings { order: QueueDiscipline::NewestFirst, ..LONG }, 1.0),
-            (Settings { breaker: Some(Breaker::Polly), ..LONG }, 3.0),
-            (Settings { drops_expired: true, ..LONG }, 10.0),
+            (Settings { queue_max: Some(100), ..long() }, 1.0),
+            (Settings { order: QueueDiscipline::NewestFirst, ..long() }, 1.0),
+            (Settings { breaker: Some(Breaker::Polly), ..long() }, 3.0),
+            (Settings { drops_expired: true, ..long() }, 10.0),
         ];
         for (settings, reference_s) in table {
             let after = recovery_times(&settings, N_RUNS);
@@ -214,7 +214,7 @@ mod tests {
             let mean = Mean::from_samples(after.into_iter()).expect("several runs");
             assert!((mean.value - reference_s).abs() < mean.half + 1.0, "{reference_s} s: {mean:?}");
         }
-        let polly = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..LONG }));
+        let polly = job::run(ServiceJob::new(&Settings { breaker: Some(Breaker::Polly), ..long() }));
         let opened = polly.events.iter().find(|event| event.what == EventKind::Opened).expect("the breaker opens");
         assert!((22_300_000..22_900_000).contains(&opened.at.0), "{opened:?}");
     }
@@ -222,9 +222,9 @@ mod tests {
     /// In the independent simulation neither backoff nor a budget of 10 % helps, and a budget of 5 % takes 468 s.
     #[test]
     fn backoff_only_delays_retries_and_budget_must_fit_capacity() {
-        let jitter = Settings { pause: RetryBackoff::Jitter, ..LONG };
+        let jitter = Settings { pause: RetryBackoff::Jitter, ..long() };
         assert_eq!((recovery_times(&jitter, N_RUNS).len(), closed_form(&jitter)), (0, Some(ClosedForm::Never)));
-        let budget = |percent| Settings { budget_percent: Some(percent), end: Tick(790_000_000), ..LONG };
+        let budget = |percent| Settings { budget_percent: Some(percent), end: Tick(790_000_000), ..long() };
         assert_eq!((recovery_times(&budget(10), 10).len(), closed_form(&budget(10))), (0, Some(ClosedForm::Never)));
         let mean = Mean::from_samples(recovery_times(&budget(5), 10).into_iter()).expect("several runs");
         assert!((mean.value - 468.0).abs() < mean.half, "{mean:?}");

@@ -5,7 +5,7 @@ use crate::maths::latency::Latency;
 use crate::maths::probability::Probability;
 use crate::maths::quorum::availability_by_size;
 use crate::prng::{self, SimRng, pick};
-use crate::protocols::leaderless::{Leaderless, WithOptions};
+use crate::protocols::leaderless::Leaderless;
 use crate::tick::Tick;
 use crate::world::{Setup, run};
 
@@ -87,15 +87,15 @@ fn simulated_requests_succeed_exactly_if_a_quorum_is_up() {
         let [(write, write_sets), (read, read_sets)] = [0; 2].map(|_| random_quorum(&mut rng, n));
         let coordinator = below(&mut rng, n.into());
         let up = below(&mut rng, 1 << n) | 1 << coordinator;
-        let mut cluster = WithOptions::from(Leaderless::new(n, 1, 1));
-        cluster.options.quorums = Some(QuorumSystem::new(read, write));
-        cluster.options.detects_failures = below(&mut rng, 2) == 0;
+        let mut cluster = Leaderless::new(n, 1, 1);
+        cluster.quorums = Some(QuorumSystem::new(read, write));
+        cluster.detects_failures = below(&mut rng, 2) == 0;
         let crashes: String = members(first(n) & !up).map(|replica| format!("0 crash r{replica};")).collect();
         let steps = format!("{crashes}1 write c0 r{coordinator} x=1;100 read c1 r{coordinator} x");
         let operations = run(&cluster, &Setup::from_steps(&cluster, &steps).expect("steps")).trace.operations;
         let expected = [write_sets.contains(&up), read_sets.contains(&up)];
         assert_eq!([0, 1].map(|nth| operations[nth].outcome.is_done()), expected, "{cluster:?}: {steps}");
-        assert_eq!(operations[0].outcome.may_have_effect(), expected[0] || !cluster.options.detects_failures);
+        assert_eq!(operations[0].outcome.may_have_effect(), expected[0] || !cluster.detects_failures);
     }
 }
 
@@ -239,9 +239,9 @@ fn a_request_takes_as_long_as_its_quickest_quorum() {
         assert_eq!([&write, &read].map(|quorum| round_trips.time_to(quorum, n)), expected, "{times:?}");
 
         let nearest = (0..n).min_by_key(|replica| times[usize::from(*replica)]).expect("a replica");
-        let mut cluster = WithOptions::from(Leaderless::new(n, 1, 1));
-        cluster.options.quorums = Some(QuorumSystem::new(read, write));
-        cluster.options.round_trips = round_trips;
+        let mut cluster = Leaderless::new(n, 1, 1);
+        cluster.quorums = Some(QuorumSystem::new(read, write));
+        cluster.round_trips = round_trips;
         let steps = format!("0 write c0 r{nearest} x=1;100 read c1 r{nearest} x");
         let mut setup = Setup::from_steps(&cluster, &steps).expect("steps");
         setup.network.latency = Latency::Constant(Tick::ZERO);

@@ -7,7 +7,7 @@
 
 use std::fmt;
 
-use super::Options;
+use super::Setting;
 use super::execute::{Executor, PinnedValues};
 use super::script::{Line, Script};
 use super::statement::Statement;
@@ -20,7 +20,10 @@ const LINE_MS: i32 = 1_000;
 /// Result of executing a script on the leader.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Execution {
-    pub options: Options,
+    /// See [`Setting::lag_ms`].
+    pub lag_ms: Option<u16>,
+    /// See [`Setting::n_older_rows`].
+    pub n_older_rows: u32,
     pub table: Table,
     /// Transactions in commit order.
     pub committed: Vec<Transaction>,
@@ -67,9 +70,10 @@ struct OpenTransaction {
 }
 
 /// Runs the script.
-pub(super) fn execute(script: &Script, seed: u64, options: Options) -> Execution {
+pub(super) fn execute(script: &Script, setting: &Setting) -> Execution {
+    let Setting { seed, lag_ms, n_older_rows, .. } = *setting;
     let mut leader = Leader {
-        execution: Execution { options, table: options.initial_table(), ..Execution::default() },
+        execution: Execution { lag_ms, n_older_rows, table: Table::with_older_rows(n_older_rows), ..Execution::default() },
         executor: Executor::new(stream(seed, "statements", "r0")),
         open: Vec::new(),
     };

@@ -54,7 +54,7 @@ pub(super) struct Logged {
 
 /// Writes the log, with one item for each committed statement, in commit order.
 pub(super) fn write(execution: &Execution, kind: LogKind) -> Vec<Logged> {
-    let mut pages = Pages::of(&execution.options.initial_table());
+    let mut pages = Pages::of(&Table::with_older_rows(execution.n_older_rows));
     let log = |(transaction, executed): (&Transaction, &ExecutedStatement)| {
         let mut logged = Logged { lines: Vec::new(), wal_records: Vec::new(), n_bytes: 0 };
         let mut add = |text: String, n_bytes: usize, n_records: u32| {
@@ -71,7 +71,7 @@ pub(super) fn write(execution: &Execution, kind: LogKind) -> Vec<Logged> {
             LogKind::Row => changes.for_each(|(change, n_rows)| add(row_line(change), row_record_size(change), n_rows)),
             LogKind::WriteAhead => changes.for_each(|(change, n_rows)| {
                 let record = pages.write(change);
-                let text = record.text(execution.options.n_older_rows);
+                let text = record.text(execution.n_older_rows);
                 add(format!("{}: {}", text.address, text.contents), ADDRESS_BYTES + record.bytes.len(), n_rows);
                 logged.wal_records.push(text);
             }),
@@ -90,7 +90,7 @@ pub(super) struct Follower {
 
 /// Applies the log on a follower.
 pub(super) fn apply(execution: &Execution, setting: &Setting, replica: u8) -> Follower {
-    let mut table = execution.options.initial_table();
+    let mut table = Table::with_older_rows(execution.n_older_rows);
     let changes = statements(execution).flat_map(|(_, executed)| &executed.changes);
     match setting.kind {
         LogKind::Statement(substitutes) => {
@@ -124,7 +124,7 @@ pub(super) fn replay(
 ) -> Follower {
     let delay = delay(execution, seed, replica);
     let mut executor = Executor::new(stream(seed, "statements", &format!("r{replica}")));
-    let mut follower = Follower { table: execution.options.initial_table(), applied: Vec::new() };
+    let mut follower = Follower { table: Table::with_older_rows(execution.n_older_rows), applied: Vec::new() };
     for (transaction, executed) in statements(execution) {
         let at = transaction.at.saturating_add(delay);
         let changes = executor.execute(&executed.statement, &follower.table, at, &pinned(&executed.used)).changes;
@@ -136,7 +136,7 @@ pub(super) fn replay(
 
 /// Returns the difference between a follower's clock at replay and the leader's at commit, in milliseconds.
 fn delay(execution: &Execution, seed: u64, replica: u8) -> i32 {
-    match execution.options.lag_ms {
+    match execution.lag_ms {
         Some(lag) => i32::from(lag) + i32::from(replica - 1) * FURTHER_LAG_MS,
         None => clock_offset(&mut stream(seed, "clocks", &format!("r{replica}"))),
     }

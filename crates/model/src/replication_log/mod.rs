@@ -75,12 +75,6 @@ pub struct Setting {
     pub follower_version: u8,
     /// Seed for the replicas' clocks and random numbers.
     pub seed: u64,
-}
-
-/// Further inputs of a run. With the default, [`replicate`] gives the same outcome as [`run`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Options {
     /// The first follower's replication lag, with exact clocks. Each further follower lags a second more. With `None`,
     /// each follower has a random lag of up to 40 ms and a random clock skew.
     pub lag_ms: Option<u16>,
@@ -116,13 +110,7 @@ pub struct ReplayOutcome {
 impl Setting {
     /// Creates settings with two followers that share the leader's storage format.
     pub fn new(kind: LogKind, seed: u64) -> Setting {
-        Setting { kind, n_followers: 2, follower_version: STORAGE_VERSION, seed }
-    }
-}
-
-impl Options {
-    fn initial_table(self) -> Table {
-        Table::with_older_rows(self.n_older_rows)
+        Setting { kind, n_followers: 2, follower_version: STORAGE_VERSION, seed, lag_ms: None, n_older_rows: 0 }
     }
 }
 
@@ -134,13 +122,8 @@ impl Replication {
 }
 
 /// Runs the script on the leader, and its log on each follower.
-pub fn run(script: &Script, setting: &Setting) -> ReplayOutcome {
-    replicate(script, setting, Options::default()).outcome
-}
-
-/// Like [`run`], with further options, and with the way that each statement takes.
-pub fn replicate(script: &Script, setting: &Setting, options: Options) -> Replication {
-    let execution = leader::execute(script, setting.seed, options);
+pub fn replicate(script: &Script, setting: &Setting) -> Replication {
+    let execution = leader::execute(script, setting);
     let is_unreadable = setting.kind == LogKind::WriteAhead && setting.follower_version != STORAGE_VERSION;
     let mut followers = Vec::new();
     let mut differences = Vec::new();

@@ -11,7 +11,7 @@
 //!    earn.
 //! 5. All clients share one circuit breaker ([`breaker`]). It counts attempts, and calls that it rejects are not
 //!    retried.
-//! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`. [`Options`] adds earlier ones.
+//! 6. An [`Incident`] affects the servers from `trouble_at` for `trouble_for`. There may be earlier ones.
 //! 7. A fallback changes what a failed client gets, and nothing else. It is never goodput.
 //!
 //! Individual messages say little about an overloaded service, so a run is a [`Job`](crate::job::Job) that records
@@ -24,17 +24,18 @@
 
 pub mod breaker;
 pub mod contention;
-mod options;
 mod outcome;
 mod record;
 mod recovery;
 mod run;
 
+use std::ops::Range;
+
 use crate::tick::Tick;
+use breaker::Defaults;
 
 pub use crate::deprecated::in_retry_storm::*;
 pub use breaker::Breaker;
-pub use options::{Options, Outage};
 pub use outcome::{Event, EventKind, Recovery, SLOTS_IN_SECOND, ServiceOutcome, Slot};
 pub use record::{AttemptRecord, ClientRecord, FailureCount, Record, Reply};
 pub use run::{RecordingJob, ServiceJob};
@@ -79,8 +80,22 @@ pub enum Incident {
     Down,
 }
 
+/// A period during which an incident affects the servers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outage {
+    pub incident: Incident,
+    pub span: Range<Tick>,
+}
+
+impl Outage {
+    pub fn new(incident: Incident, span: Range<Tick>) -> Outage {
+        Outage { incident, span }
+    }
+}
+
 /// All inputs of a retry storm run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Arrival rate of new clients per second, at least 1.
     #[doc(alias = "arrival_rate")]
@@ -122,6 +137,15 @@ pub struct Settings {
     /// Length of the run.
     pub end: Tick,
     pub seed: u64,
+    /// The outages before the incident, in order and without overlaps. Recovery is measured from the
+    /// end of that last incident.
+    pub earlier_outages: Vec<Outage>,
+    /// Replaces the library's defaults, if there is a circuit breaker.
+    pub breaker_rules: Option<Defaults>,
+    /// The periods in which a client that gives up gets a fallback. It still counts as failed.
+    pub fallback: Vec<Range<Tick>>,
+    /// Whether to record every client and attempt, which takes too much memory under a high load.
+    pub records_requests: bool,
 }
 
 impl Settings {
@@ -146,7 +170,30 @@ impl Settings {
         trouble_for: Tick::from_secs(10),
         end: Tick::from_mins(2),
         seed: 1,
+        earlier_outages: Vec::new(),
+        breaker_rules: None,
+        fallback: Vec::new(),
+        records_requests: false,
     };
+
+    /// Returns all outages of a run, in order.
+    pub fn outages(&self) -> Vec<Outage> {
+        let mut outages = self.earlier_outages.clone();
+        if self.trouble_for > Tick::ZERO {
+            outages.push(Outage::new(self.trouble, self.trouble_at..self.incident_end()));
+        }
+        outages
+    }
+
+    /// Returns the rules of a run's circuit breaker, if it has one.
+    pub fn breaker_in_use(&self) -> Option<Defaults> {
+        self.breaker.map(|library| self.breaker_rules.unwrap_or(library.defaults()))
+    }
+
+    /// Returns whether the fallback is switched on at a time.
+    pub fn has_fallback(&self, at: Tick) -> bool {
+        self.fallback.iter().any(|span| span.contains(&at))
+    }
 
     /// Returns whether the incident begins before the run ends.
     pub fn reaches_incident(&self) -> bool {

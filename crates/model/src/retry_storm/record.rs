@@ -57,7 +57,7 @@ pub struct FailureCount {
 /// The details of a run that its counts leave out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
-    /// Every client in order of arrival, if [`super::Options::records_requests`] is set.
+    /// Every client in order of arrival, if [`super::Settings::records_requests`] is set.
     pub clients: Vec<ClientRecord>,
     /// Every attempt in the order of sending, on the same condition.
     pub attempts: Vec<AttemptRecord>,

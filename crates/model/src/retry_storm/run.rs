@@ -8,7 +8,7 @@ use rand_xoshiro::rand_core::Rng;
 
 use super::breaker::{CircuitBreaker, State};
 use super::{
-    BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, Options, Outage, QueueDiscipline, Record, RetryBackoff,
+    BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, Outage, QueueDiscipline, Record, RetryBackoff,
     SLOT, ServiceOutcome, Settings, Slot,
 };
 use crate::job::Job;
@@ -50,7 +50,6 @@ struct Task {
 /// A retry storm run as a resumable job. One unit of work is one event.
 pub struct ServiceJob {
     settings: Settings,
-    options: Options,
     outages: Vec<Outage>,
     now: Tick,
     n_clients: u32,
@@ -96,19 +95,13 @@ fn sample((distribution, rng): &mut (Latency, SimRng)) -> Tick {
 
 impl ServiceJob {
     pub fn new(settings: &Settings) -> ServiceJob {
-        ServiceJob::with_options(settings, &Options::default())
-    }
-
-    /// Like [`ServiceJob::new`], with optional inputs.
-    pub fn with_options(settings: &Settings, options: &Options) -> ServiceJob {
         let gaps = distribution(settings.is_random, mean_interval(settings.asked_per_s));
         let mean_work = Tick(mean_interval(settings.capacity_per_s).0 * u64::from(settings.n_servers));
         let work = distribution(settings.is_work_random, mean_work);
 
         let mut run = ServiceJob {
-            settings: *settings,
-            options: options.clone(),
-            outages: options.outages(settings),
+            settings: settings.clone(),
+            outages: settings.outages(),
             now: Tick::ZERO,
             n_clients: 0,
             next_arrival_at: Tick::ZERO,
@@ -120,7 +113,7 @@ impl ServiceJob {
             done_at: Tick(u64::MAX),
             retries: BinaryHeap::new(),
             budget: 0,
-            breaker: options.breaker_rules(settings).map(CircuitBreaker::from_defaults),
+            breaker: settings.breaker_in_use().map(CircuitBreaker::from_defaults),
             arrivals: (gaps, stream(settings.seed, "callers", "")),
             service_times: (work, stream(settings.seed, "work", "")),
             rng: stream(settings.seed, "luck", ""),
@@ -171,7 +164,7 @@ impl ServiceJob {
         self.slot().n_asked += 1;
         let earned = u32::from(self.settings.budget_percent.unwrap_or_default());
         self.budget = (self.budget + earned).min(earned * BUDGET_WINDOW);
-        if self.options.records_requests {
+        if self.settings.records_requests {
             self.record.add_client(self.now);
         }
         self.n_clients += 1;
@@ -223,7 +216,7 @@ impl ServiceJob {
         let number = self.n_expired + self.attempts.len() as u32;
         let attempt = Attempt { sent: self.now, client, nth, state, generation };
         self.attempts.push_back(attempt);
-        if self.options.records_requests {
+        if self.settings.records_requests {
             self.record.add_attempt(self.now, nth > 1);
         }
 
@@ -323,7 +316,7 @@ impl ServiceJob {
             self.outcome.events.push(Event { at: self.now, what: EventKind::FirstFailure });
         }
         self.slot_at(sent).n_failed += 1;
-        self.record.give_up(client, self.now, self.options.has_fallback(self.now));
+        self.record.give_up(client, self.now, self.settings.has_fallback(self.now));
     }
 
     /// Returns the attempt with this number, unless its timeout has expired.
@@ -417,8 +410,8 @@ impl Job for ServiceJob {
 pub struct RecordingJob(ServiceJob);
 
 impl RecordingJob {
-    pub fn new(settings: &Settings, options: &Options) -> RecordingJob {
-        RecordingJob(ServiceJob::with_options(settings, options))
+    pub fn new(settings: &Settings) -> RecordingJob {
+        RecordingJob(ServiceJob::new(settings))
     }
 }
 

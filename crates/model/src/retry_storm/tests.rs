@@ -11,27 +11,27 @@ const BREAKERS: [Breaker; 4] = [Breaker::Resilience4j, Breaker::Polly, Breaker::
 
 /// Returns settings that exercise every feature at least once.
 fn samples() -> Vec<Settings> {
-    let default = Settings { end: Tick(60_000_000), ..Settings::DEFAULT };
+    let default = || Settings { end: Tick(60_000_000), ..Settings::DEFAULT };
     vec![
-        default,
-        Settings { n_tries: 4, pause: RetryBackoff::Jitter, budget_percent: Some(20), ..default },
+        default(),
+        Settings { n_tries: 4, pause: RetryBackoff::Jitter, budget_percent: Some(20), ..default() },
         Settings {
             pause: RetryBackoff::Doubling,
             drops_expired: true,
             n_servers: 20,
             trouble: Incident::Slow,
-            ..default
+            ..default()
         },
         Settings {
             queue_max: Some(1),
             order: QueueDiscipline::NewestFirst,
             is_random: false,
             is_work_random: false,
-            ..default
+            ..default()
         },
-        Settings { breaker: Some(Breaker::Polly), trouble: Incident::Shard, ..default },
-        Settings { breaker: Some(Breaker::Gobreaker), trouble: Incident::Down, ..default },
-        Settings { asked_per_s: 1, capacity_per_s: 1, trouble_for: Tick::ZERO, end: Tick::SECOND, ..default },
+        Settings { breaker: Some(Breaker::Polly), trouble: Incident::Shard, ..default() },
+        Settings { breaker: Some(Breaker::Gobreaker), trouble: Incident::Down, ..default() },
+        Settings { asked_per_s: 1, capacity_per_s: 1, trouble_for: Tick::ZERO, end: Tick::SECOND, ..default() },
     ]
 }
 
@@ -90,7 +90,8 @@ fn ms(ms: u64) -> Tick {
 }
 
 /// A client arrives every 250 ms and needs 200 ms of work. The server stalls from 2 s to 6 s.
-const SMALL: Settings = Settings {
+fn small() -> Settings {
+Settings {
     asked_per_s: 4,
     capacity_per_s: 5,
     is_random: false,
@@ -98,12 +99,9 @@ const SMALL: Settings = Settings {
     trouble_at: Tick(2_000_000),
     trouble_for: Tick(4_000_000),
     end: Tick(15_000_000),
+    records_requests: true,
     ..Settings::DEFAULT
-};
-
-fn recording() -> Options {
-    Options { records_requests: true, ..Options::default() }
-}
+}}
 
 fn n_queued(record: &Record, at: Tick) -> u32 {
     record.attempts.iter().filter(|attempt| attempt.is_queued(at)).count() as u32
@@ -112,8 +110,8 @@ fn n_queued(record: &Record, at: Tick) -> u32 {
 #[test]
 fn a_lull_in_failures_under_a_light_load_is_no_recovery() {
     for seed in 1..=50 {
-        let settings = Settings { is_random: true, is_work_random: true, end: Tick(120_000_000), seed, ..SMALL };
-        let (outcome, record) = job::run(RecordingJob::new(&settings, &recording()));
+        let settings = Settings { is_random: true, is_work_random: true, end: Tick(120_000_000), seed, ..small() };
+        let (outcome, record) = job::run(RecordingJob::new(&settings));
         let Recovery::After(after) = outcome.recovery else { continue };
         let later = record.clients.iter().filter(|client| client.arrived >= settings.incident_end() + after);
         let replies: Vec<Reply> = later.filter_map(|client| Some(client.ended?.1)).collect();
@@ -126,7 +124,7 @@ fn a_lull_in_failures_under_a_light_load_is_no_recovery() {
 fn the_record_agrees_with_the_counts_and_does_not_change_them() {
     for settings in samples() {
         let settings = Settings { asked_per_s: 8, capacity_per_s: 10, ..settings };
-        let (outcome, record) = job::run(RecordingJob::new(&settings, &recording()));
+        let (outcome, record) = job::run(RecordingJob::new(&Settings { records_requests: true, ..settings.clone() }));
         assert_eq!(outcome, job::run(ServiceJob::new(&settings)));
         let replies: Vec<Reply> = record.clients.iter().filter_map(|client| Some(client.ended?.1)).collect();
         let n_answered = replies.iter().filter(|reply| **reply == Reply::Answered).count();
@@ -144,8 +142,8 @@ fn the_record_agrees_with_the_counts_and_does_not_change_them() {
 #[test]
 fn a_tuned_breaker_opens_after_five_failures_and_its_trial_closes_it() {
     let rules = Defaults { window: Window::Row, failed_percent: 100, n_min: 5, open_for: ms(5_000), n_trials: 1 };
-    let settings = Settings { breaker: Some(Breaker::Gobreaker), ..SMALL };
-    let (outcome, record) = job::run(RecordingJob::new(&settings, &Options { breaker: Some(rules), ..recording() }));
+    let settings = Settings { breaker: Some(Breaker::Gobreaker), breaker_rules: Some(rules), ..small() };
+    let (outcome, record) = job::run(RecordingJob::new(&settings));
     let time_of = |kind| outcome.events.iter().find(|event| event.what == kind).map(|event| event.at);
     let changes = [EventKind::Opened, EventKind::HalfOpen, EventKind::Closed].map(time_of);
     assert_eq!(changes, [4_000, 9_000, 9_200].map(|at| Some(ms(at))));
@@ -159,9 +157,9 @@ fn a_tuned_breaker_opens_after_five_failures_and_its_trial_closes_it() {
 
 #[test]
 fn a_fallback_relabels_failures_and_is_no_goodput() {
-    let options = Options { fallback: Vec::from([ms(5_000)..ms(7_000)]), ..recording() };
-    let (outcome, record) = job::run(RecordingJob::new(&SMALL, &options));
-    assert_eq!(outcome, job::run(ServiceJob::new(&SMALL)));
+    let settings = Settings { fallback: Vec::from([ms(5_000)..ms(7_000)]), ..small() };
+    let (outcome, record) = job::run(RecordingJob::new(&settings));
+    assert_eq!(outcome, job::run(ServiceJob::new(&small())));
     // Four clients give up each second.
     let n_relabelled = record.clients.iter().filter(|client| matches!(client.ended, Some((_, Reply::Fallback))));
     assert_eq!((record.n_fallbacks, n_relabelled.count()), (8, 8));
@@ -169,11 +167,10 @@ fn a_fallback_relabels_failures_and_is_no_goodput() {
 
 #[test]
 fn an_earlier_outage_acts_like_the_incident() {
-    let later = Settings { trouble_at: ms(12_000), trouble_for: ms(1_000), ..SMALL };
+    let later = Settings { trouble_at: ms(12_000), trouble_for: ms(1_000), ..small() };
     let earlier = Outage::new(Incident::Stopped, ms(2_000)..ms(6_000));
-    let options = Options { earlier_outages: vec![earlier], ..Options::default() };
-    let both = job::run(ServiceJob::with_options(&later, &options));
-    assert_eq!(both.slots[..120], job::run(ServiceJob::new(&SMALL)).slots[..120]);
+    let both = job::run(ServiceJob::new(&Settings { earlier_outages: vec![earlier], ..later }));
+    assert_eq!(both.slots[..120], job::run(ServiceJob::new(&small())).slots[..120]);
     assert!(both.slots[120..130].iter().all(|slot| slot.worked == Tick::ZERO));
     let ends = both.events.iter().filter(|event| event.what == EventKind::TroubleOver);
     assert_eq!(ends.map(|event| event.at).collect::<Vec<_>>(), [ms(6_000), ms(13_000)]);

@@ -175,7 +175,6 @@ fn parse_single_leader(params: &mut Params, timeout: Tick) -> SingleLeader {
         startup: params.time("startup", 0),
     };
     SingleLeader {
-        n,
         acks: if acks == "all" { n - 1 } else { acks.parse().expect("acks") },
         lag: params.take("lag").map_or(Latency::Constant(Tick::ZERO), |text| text.parse().expect("a lag")),
         apply: params.choice("apply", &[Apply::InOrder, Apply::PerKey]),
@@ -183,6 +182,7 @@ fn parse_single_leader(params: &mut Params, timeout: Tick) -> SingleLeader {
         failover: params.choice("failover", &[false, true]).then_some(failover),
         service: params.time("service", 0),
         retry: params.time("retry", 20),
+        ..SingleLeader::new(n)
     }
 }
 

@@ -129,7 +129,7 @@ fn run_system<P: Explainable<Message: Essential>>(
     });
     let trace = Rc::new(run.trace);
     let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
-    let facts = Rc::new(facts.with_discards::<P>(&run.replicas));
+    let facts = Rc::new(facts.with_discards::<P>(&run.replicas).with_own_copies());
 
     let refusal = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
     let history = client_history(&facts, index, n_clients, |client| client, refusal);

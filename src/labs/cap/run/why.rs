@@ -19,7 +19,7 @@ impl Explained for CapConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
         let of_side = |side: &Side| match side {
             Side::Cp | Side::Strong => RunFacts::from_scenario(&self.consensus(), &self.setup()),
-            side => RunFacts::from_scenario(&self.leaderless(*side), &self.setup()),
+            side => RunFacts::from_scenario(&self.leaderless(*side), &self.setup()).with_own_copies(),
         };
         live_facts(self).unwrap_or_else(|| self.show.sides().iter().map(of_side).map(Rc::new).collect())
     }

@@ -6,7 +6,6 @@ mod theory;
 use std::rc::Rc;
 
 use faultline_model::history::Command;
-use faultline_model::protocols::leaderless::WithOptions;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -40,7 +39,7 @@ fn search_view(request: &SearchRequest<CapConfig>) -> Html {
     let config = request.page.config();
     match config.show.sides()[request.system] {
         Side::Cp | Side::Strong => search(request, search_spec(config.consensus(), config, request.property)),
-        side => search(request, search_spec(WithOptions::from(config.leaderless(side)), config, request.property)),
+        side => search(request, search_spec(config.leaderless(side), config, request.property)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! How replicas catch up, in a live or a finite run: who holds which hints, and when a missed write is sent again.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::protocols::leaderless::{Message, Replica, WithOptions};
+use faultline_model::protocols::leaderless::{Message, Replica, Leaderless};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, Payload, Trace};
 
@@ -68,7 +68,7 @@ impl CatchUp {
     }
 
     /// Records the transfers that arrive. Each stays until the next one, or until a later request starts.
-    pub fn add_transfers(&mut self, trace: &Trace<WithOptions>) {
+    pub fn add_transfers(&mut self, trace: &Trace<Leaderless>) {
         let mut ends: Option<Tick> = None;
         for (record, payload) in trace.messages().filter(|(record, _)| record.fate == DeliveryStatus::Delivered) {
             let (Endpoint::Replica(from), Endpoint::Replica(to), Payload::Peer(message)) =

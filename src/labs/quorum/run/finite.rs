@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::explain::RunFacts;
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::protocol::Protocol;
-use faultline_model::protocols::leaderless::WithOptions;
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_model::world::{Setup, World};
@@ -42,7 +42,7 @@ pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
 
     let facts = Rc::new(RunFacts::from_scenario(&protocol, &setup));
     let own = own_values(&protocol, &setup, recording.operations());
-    let coordinator = Coordinator::Server { n: protocol.inner.n, own: &own };
+    let coordinator = Coordinator::Server { n: protocol.n, own: &own };
     let rounds = QuorumTrace { trace, coordinator, phases: &[(Tick::ZERO, &protocol)], facts: &facts }.rounds();
     let explanations = rounds.iter().map(|round| explanation(recording, &facts, round)).collect();
 
@@ -97,7 +97,7 @@ fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Op
 }
 
 /// Returns what each read's coordinator stored when the request arrived. A trace does not record that.
-fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
+fn own_values(protocol: &Leaderless, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
     let reads = operations.iter().filter(|operation| !operation.action.is_write());
     let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
     sort_by_time(&mut reads, |(at, _)| *at);

@@ -2,7 +2,7 @@
 
 use faultline_model::history::Value;
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::leaderless::{Message, Version, WithOptions};
+use faultline_model::protocols::leaderless::{Message, Version, Leaderless};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 
@@ -10,12 +10,12 @@ use super::coordinators::Coordinators;
 use crate::lab_kit::live::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle, lost_at};
 
 /// Returns the messages among the clients' coordinators and the servers.
-pub fn hops(trace: &Trace<WithOptions>, coordinators: Coordinators, initial: i64) -> Vec<MessageHop> {
+pub fn hops(trace: &Trace<Leaderless>, coordinators: Coordinators, initial: i64) -> Vec<MessageHop> {
     trace.messages().filter_map(|(record, payload)| hop(trace, record, payload, coordinators, initial)).collect()
 }
 
 fn hop(
-    trace: &Trace<WithOptions>,
+    trace: &Trace<Leaderless>,
     record: &MessageRecord,
     payload: &Payload<Message>,
     coordinators: Coordinators,
@@ -32,7 +32,7 @@ fn hop(
 }
 
 /// Returns when a message's request ended, if that was before it arrived. A value still matters to its replica.
-fn moot_from(trace: &Trace<WithOptions>, record: &MessageRecord, message: &Message) -> Option<Tick> {
+fn moot_from(trace: &Trace<Leaderless>, record: &MessageRecord, message: &Message) -> Option<Tick> {
     let (Message::Stored { task, .. } | Message::Fetch { task, .. } | Message::Fetched { task, .. }) = message else {
         return None;
     };
@@ -40,7 +40,7 @@ fn moot_from(trace: &Trace<WithOptions>, record: &MessageRecord, message: &Messa
 }
 
 /// Returns whether a reply is delivered in time. One that arrives after the read has returned is not used.
-fn reaches_read(trace: &Trace<WithOptions>, reply: &MessageRecord, read: OpId) -> bool {
+fn reaches_read(trace: &Trace<Leaderless>, reply: &MessageRecord, read: OpId) -> bool {
     let Some(read) = trace.operations.get(read.0 as usize) else { return false };
     reply.fate == DeliveryStatus::Delivered && read.returned.is_none_or(|returned| reply.due <= returned)
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::play_timed;
 use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::protocols::leaderless::{Version, WithOptions};
+use faultline_model::protocols::leaderless::{Version, Leaderless};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
@@ -65,7 +65,7 @@ impl LiveRun for QuorumConfig {
         let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
         let trace = Rc::new(run.trace);
         let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
-        let facts = Rc::new(facts.with_discards::<WithOptions>(&run.replicas).with_initial_value(config.initial));
+        let facts = Rc::new(facts.with_discards::<Leaderless>(&run.replicas).with_initial_value(config.initial));
         let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
         let rounds = rounds.rounds();
 
@@ -84,7 +84,7 @@ impl LiveRun for QuorumConfig {
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<WithOptions>(&*traces[0])
+        trace_fingerprint::<Leaderless>(&*traces[0])
     }
 }
 
@@ -150,7 +150,7 @@ impl QuorumConfig {
 
 /// A run, and what has been read from its trace.
 struct Simulated {
-    trace: Rc<Trace<WithOptions>>,
+    trace: Rc<Trace<Leaderless>>,
     facts: Rc<RunFacts>,
     rounds: Vec<rounds::Round>,
     catch_up: CatchUp,

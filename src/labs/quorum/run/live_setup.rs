@@ -2,7 +2,7 @@
 
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing};
 use faultline_model::maths::latency::Latency;
-use faultline_model::protocols::leaderless::{Conflicts, Repair, WithOptions};
+use faultline_model::protocols::leaderless::{Conflicts, Repair, Leaderless};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 
@@ -60,7 +60,7 @@ impl QuorumConfig {
     }
 
     /// Returns the phase of a live run that has these settings.
-    pub(super) fn phase(&self, from: Tick, coordinators: Coordinators) -> Phase<WithOptions> {
+    pub(super) fn phase(&self, from: Tick, coordinators: Coordinators) -> Phase<Leaderless> {
         Phase { from, protocol: self.live_protocol(coordinators), round: workload(coordinators, self) }
     }
 
@@ -72,18 +72,18 @@ impl QuorumConfig {
         timing
     }
 
-    fn live_protocol(&self, coordinators: Coordinators) -> WithOptions {
+    fn live_protocol(&self, coordinators: Coordinators) -> Leaderless {
         let mut protocol = self.protocol();
-        protocol.inner.spares = self.n_active_spares();
-        protocol.inner.timeout = self.live_timeout();
-        protocol.options.first_client = Some(coordinators.0);
+        protocol.spares = self.n_active_spares();
+        protocol.timeout = self.live_timeout();
+        protocol.first_client = Some(coordinators.0);
         protocol
     }
 
     /// Returns how long a client waits in all. The timeout starts again when it turns to stand-ins, because a live
     /// run's is too short for a second round trip.
     pub(super) fn live_timeout(&self) -> Tick {
-        if self.is_sloppy() { self.protocol().inner.hint_after + self.timeout } else { self.timeout }
+        if self.is_sloppy() { self.protocol().hint_after + self.timeout } else { self.timeout }
     }
 
     pub(super) fn live_setup(&self, coordinators: Coordinators) -> Setup {

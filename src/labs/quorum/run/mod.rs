@@ -32,7 +32,7 @@ use faultline_model::maths::probability::Probability;
 use faultline_model::maths::quorum::{availability, availability_by_size, sampled_availability};
 use faultline_model::maths::staleness::within_k;
 use faultline_model::maths::wars::{Evaluated, Samples};
-use faultline_model::protocols::leaderless::{Conflicts, WithOptions};
+use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
 use faultline_model::quorum_system::{Family, first};
 
 use self::analysis::Analysis;
@@ -100,7 +100,7 @@ pub fn experiment(config: &QuorumConfig) -> Experiment {
 }
 
 /// Returns the counterexample search for a property under these settings.
-pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<WithOptions> {
+pub fn search_spec(config: &QuorumConfig, property: Property) -> SearchSpec<Leaderless> {
     let mut spec = SearchSpec::new(config.protocol(), config.setup(), config.n, property);
     if !config.counts_replicas() || config.has_own_latencies() {
         // Votes, sets and latencies tell the replicas apart, so one cannot stand for the others.

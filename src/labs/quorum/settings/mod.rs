@@ -7,7 +7,7 @@ mod round_trips;
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::{Latency, Leg};
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair, WithOptions};
+use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair};
 use faultline_model::quorum_system::RoundTrips;
 use faultline_model::tick::Tick;
 use faultline_model::version::COUNTED_MAX;
@@ -200,25 +200,25 @@ impl Default for QuorumConfig {
 
 impl QuorumConfig {
     /// Returns the protocol with these settings.
-    pub fn protocol(&self) -> WithOptions {
-        let mut protocol = WithOptions::from(Leaderless {
+    pub fn protocol(&self) -> Leaderless {
+        let mut protocol = Leaderless {
             spares: self.spares,
             repair: self.repair,
             has_hints: self.has_hints,
             anti_entropy: self.sync,
             conflicts: self.conflicts,
             timeout: self.timeout,
+            counts_own_hints: self.counts_own_hints,
+            detects_failures: self.detects_failures,
+            respects_causality: self.respects_causality,
+            quorums: (!self.counts_replicas()).then(|| self.quorums()),
+            round_trips: self.round_trips.clone(),
+            distances: self.distances,
             ..Leaderless::new(self.n, self.r, self.w)
-        });
-        protocol.options.counts_own_hints = self.counts_own_hints;
-        protocol.options.detects_failures = self.detects_failures;
-        protocol.options.respects_causality = self.respects_causality;
-        protocol.options.quorums = (!self.counts_replicas()).then(|| self.quorums());
-        protocol.options.round_trips = self.round_trips.clone();
-        protocol.options.distances = self.distances;
+        };
         if let Some(distances) = self.distances {
             // A replica that is only far away must not count as silent.
-            protocol.inner.hint_after = distances.slowest_write();
+            protocol.hint_after = distances.slowest_write();
         }
         protocol
     }

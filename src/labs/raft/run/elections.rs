@@ -1,7 +1,7 @@
 //! The elections of a live run, as the events at which Play pauses, and how the timers affect them.
 
 use faultline_model::closed_loop::{Phase, Round, play};
-use faultline_model::protocols::raft::{InitialLogs, RaftWithLogs};
+use faultline_model::protocols::raft::{InitialLogs, Raft};
 use faultline_model::tick::Tick;
 use faultline_model::world::{EVENTS_MAX, Setup};
 
@@ -126,9 +126,9 @@ impl FirstElections {
 
 /// Runs the servers without clients or faults.
 fn from_empty_logs(config: &RaftConfig, seed: u64, until: Tick) -> ClusterHistory {
-    let raft = config.protocol();
-    let logs: Option<InitialLogs> = vec!["-"; config.servers.into()].join(";").parse().ok();
-    let phases = [Phase { from: Tick::ZERO, protocol: RaftWithLogs { raft, logs }, round: Round::default() }];
+    let initial_logs: Option<InitialLogs> = vec!["-"; config.servers.into()].join(";").parse().ok();
+    let raft = Raft { initial_logs, ..config.protocol() };
+    let phases = [Phase { from: Tick::ZERO, protocol: raft.clone(), round: Round::default() }];
     let setup = Setup { seed, steps: Vec::new(), n_events_max: EVENTS_MAX, ..config.setup() };
 
     let mut history = ClusterHistory::new(&phases[0].protocol, &setup);

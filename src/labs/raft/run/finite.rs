@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::protocols::raft::RaftWithLogs;
+use faultline_model::protocols::raft::Raft;
 use faultline_model::trace::Recording;
 use faultline_model::world::{Setup, World};
 
@@ -26,7 +26,7 @@ use crate::viz::cluster::view_model::LabData;
 /// Runs a finite scenario.
 pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
     let experiment = run::experiment(config);
-    let protocol = config.protocol_with_logs();
+    let protocol = config.protocol();
     let setup = config.setup();
     let history = replay(&protocol, &setup, &*experiment.recording);
     let layout = cluster_layout(config.servers, setup.n_clients, &routes(&*experiment.recording), is_narrow);
@@ -44,14 +44,14 @@ pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
 }
 
 /// Replays a run and observes the servers after each event, because a trace does not record their states.
-fn replay(protocol: &RaftWithLogs, setup: &Setup, recording: &dyn Recording) -> ClusterHistory {
+fn replay(protocol: &Raft, setup: &Setup, recording: &dyn Recording) -> ClusterHistory {
     let mut history = ClusterHistory::new(protocol, setup);
     let mut world = World::new(protocol, setup);
     for events in recording.events().chunk_by(|one, other| one.at == other.at) {
         let at = events[0].at;
         world.advance(at);
         for (server, (replica, is_up)) in (0..).zip(world.replicas()) {
-            history.observe(&protocol.raft, at, server, replica, is_up);
+            history.observe(protocol, at, server, replica, is_up);
         }
     }
     history.add_notes(&world.finish().trace);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_model::history::Operation;
 use faultline_model::ids::OpId;
-use faultline_model::protocols::raft::{Note, Raft, RaftWithLogs, Replica, Role};
+use faultline_model::protocols::raft::{Note, Raft, Replica, Role};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Trace};
 use faultline_model::world::{Setup, World};
@@ -112,7 +112,7 @@ impl ServerState {
 
 impl ClusterHistory {
     /// Creates a history with the servers' initial state.
-    pub fn new(protocol: &RaftWithLogs, setup: &Setup) -> ClusterHistory {
+    pub fn new(protocol: &Raft, setup: &Setup) -> ClusterHistory {
         let n = usize::from(setup.n_replicas);
         let longest = protocol.logs.iter().flat_map(|logs| logs.logs()).map(Vec::len).max().unwrap_or_default();
         let mut history = ClusterHistory {
@@ -122,7 +122,7 @@ impl ClusterHistory {
             ..ClusterHistory::default()
         };
         for (server, (replica, is_up)) in (0..).zip(World::new(protocol, setup).replicas()) {
-            history.observe(&protocol.raft, Tick::ZERO, server, replica, is_up);
+            history.observe(protocol, Tick::ZERO, server, replica, is_up);
         }
         history
     }
@@ -162,7 +162,7 @@ impl ClusterHistory {
     }
 
     /// Adds the appended, committed and overwritten entries of the finished run.
-    pub fn add_notes(&mut self, trace: &Trace<RaftWithLogs>) {
+    pub fn add_notes(&mut self, trace: &Trace<Raft>) {
         for event in &trace.events {
             let EventKind::Noted { replica: server, note } = event.what else {
                 continue;

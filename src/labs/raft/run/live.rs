@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline_model::closed_loop::{Phase, Request, Round, play};
 use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::leadership::leadership_intervals_in;
-use faultline_model::protocols::raft::{AppendResult, Message, Raft, RaftWithLogs, SafetyRules};
+use faultline_model::protocols::raft::{AppendResult, Message, Raft, SafetyRules};
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
 
@@ -41,7 +41,7 @@ impl LiveRun for RaftConfig {
         let phase = |from, current: &Self, pause| {
             // The size of the cluster cannot change during a run.
             let protocol =
-                RaftWithLogs { raft: Raft { n: config.servers, ..current.protocol() }, logs: config.logs.clone() };
+                Raft { n: config.servers, initial_logs: config.logs.clone(), ..current.protocol() };
             Phase { from, protocol, round: workload(config, pause) }
         };
         let first = config.logs.as_ref().map(|_| phase(Tick::ZERO, config, FIRST_PAUSE));
@@ -69,7 +69,7 @@ impl LiveRun for RaftConfig {
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<RaftWithLogs>(&*traces[0])
+        trace_fingerprint::<Raft>(&*traces[0])
     }
 }
 
@@ -162,7 +162,7 @@ fn workload(config: &RaftConfig, pause: Tick) -> Round {
     round
 }
 
-fn view_model(trace: Rc<Trace<RaftWithLogs>>, facts: Rc<RunFacts>, history: Rc<ClusterHistory>) -> LiveViewModel {
+fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHistory>) -> LiveViewModel {
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, REFUSED);
     let panel = Panel {
         hops: message_hops(&*trace, message_glyph),
@@ -189,7 +189,7 @@ fn view_model(trace: Rc<Trace<RaftWithLogs>>, facts: Rc<RunFacts>, history: Rc<C
 }
 
 /// Returns a band for each leader's term, and one for each gap between two leaders.
-fn leader_bands(trace: &Trace<RaftWithLogs>) -> Vec<Band> {
+fn leader_bands(trace: &Trace<Raft>) -> Vec<Band> {
     let mut bands = Vec::<Band>::new();
     let mut led_until = Some(Tick::ZERO);
     let gap = |from, to| Band { row: LEADER_ROW, from, to, text: "none".to_owned(), short_text: None, is_fault: true };

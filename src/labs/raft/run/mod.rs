@@ -33,7 +33,7 @@ pub struct ElectionStats {
 
 /// Builds the counterexample search for a property under these settings.
 pub fn search_spec(config: &RaftConfig, property: Property) -> SearchSpec<Raft> {
-    let spec = SearchSpec::new(config.protocol(), config.setup(), config.servers, property);
+    let spec = SearchSpec::new(config.protocol_without_logs(), config.setup(), config.servers, property);
     // Between two steps of the deep search, leaders send one heartbeat and no election timer fires.
     let heartbeat = config.heartbeat.min(Tick(config.election_timeout.0 - 1));
     let scope = Scope { special: 1, can_stand: true, ..spec.scope };
@@ -42,7 +42,7 @@ pub fn search_spec(config: &RaftConfig, property: Property) -> SearchSpec<Raft> 
 
 /// Simulates the configuration and checks its guarantees, including the absence of a split brain.
 pub fn experiment(config: &RaftConfig) -> Experiment {
-    let experiment = Experiment::simulate(&config.protocol_with_logs(), &config.setup(), config.servers);
+    let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.servers);
     experiment.verdicts_with(|| vec![one_leader::check(&*experiment.recording)]);
     experiment
 }

@@ -1,7 +1,7 @@
 //! Puts a Raft run into words: captions for elections and log repair, labels for roles, and each client's result.
 
 use faultline_model::history::Operation;
-use faultline_model::protocols::raft::{Note, RaftWithLogs, VoteRejection};
+use faultline_model::protocols::raft::{Note, Raft, VoteRejection};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{EventKind, Trace};
 
@@ -24,7 +24,7 @@ pub fn name(server: u8) -> &'static str {
 }
 
 /// Returns a sentence for each step of an election, each new leader's first commit, and each log repair.
-pub fn narrate(trace: &Trace<RaftWithLogs>, history: &ClusterHistory) -> TimeSeries<String> {
+pub fn narrate(trace: &Trace<Raft>, history: &ClusterHistory) -> TimeSeries<String> {
     let mut sentences = TimeSeries::default();
     let mut leader_without_commit = None;
     let mut shows_first_commit = false;

@@ -96,7 +96,7 @@ pub fn action_menu(page: &RaftPage) -> Html {
     ];
     let options = MenuOptions { operations: &buttons, slow: Tick::from_millis(20), skew_us: None };
     let can_campaign = |server: u8| {
-        let run = run_until(&page.config().protocol_with_logs(), &page.config().setup(), page.playhead.at);
+        let run = run_until(&page.config().protocol(), &page.config().setup(), page.playhead.at);
         let state = run.replicas.get(usize::from(server));
         state.is_some_and(|(replica, is_up)| *is_up && !matches!(replica.role(), Role::Leader { .. }))
     };

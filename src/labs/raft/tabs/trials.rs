@@ -37,7 +37,7 @@ impl PartialEq for TrialsPanelProps {
 #[component]
 pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> Html {
     let config = &session.config.for_trials();
-    let protocol = config.protocol();
+    let protocol = config.protocol_without_logs();
     let setup = config.trials_setup();
     let job = use_job_if(*is_open, (protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
     job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());

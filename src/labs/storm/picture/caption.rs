@@ -8,7 +8,7 @@ use faultline_model::retry_storm::{Incident, QueueDiscipline, Recovery, RetryBac
 use faultline_model::tick::Tick;
 
 use super::view_model::{BreakerView, ServerState, Snapshot};
-use crate::labs::storm::run::{Run, is_small};
+use crate::labs::storm::run::{Run, is_small, predicted_recovery};
 use crate::labs::storm::strings;
 use crate::ui::format::{format_thousands, pluralise_large};
 
@@ -154,7 +154,7 @@ fn lasting_overload(run: &Run) -> String {
 
 /// Says when goodput returns. If the service `stays_down` within the run, only the formula can tell.
 fn draining(run: &Run, stays_down: bool) -> String {
-    match run.inputs.closed_form() {
+    match predicted_recovery(run.settings()) {
         Some(ClosedForm::Back(after)) if stays_down => {
             let rounded_s = (after.0 + Tick::SECOND.0 / 2) / Tick::SECOND.0;
             format!("The backlog is draining: by formula, goodput returns {rounded_s}\u{a0}s after the outage.")

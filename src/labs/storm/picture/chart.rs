@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::retry_storm::Settings;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -9,14 +10,14 @@ use super::curves::{Curves, Note};
 use super::geometry::{Geometry, LANE_PITCH};
 use super::lanes::n_lanes;
 use crate::lab_kit::sections::last_result::LastResult;
-use crate::labs::storm::run::{Inputs, Run};
+use crate::labs::storm::run::Run;
 use crate::labs::storm::strings;
 use crate::viz::playback::Playhead;
 use crate::viz::playback::reveal::reveal;
 use crate::viz::shapes::{SMALL, path, text};
 
 thread_local! {
-    static LAST_CURVES: LastResult<(Inputs, [i32; 4]), Curves> = const { LastResult::new() };
+    static LAST_CURVES: LastResult<(Settings, [i32; 4]), Curves> = const { LastResult::new() };
 }
 
 pub struct ChartProps {
@@ -31,7 +32,7 @@ pub fn chart(ChartProps { run, geometry, at, playhead }: &ChartProps) -> Html {
     let bounds = geometry.chart(n_lanes(run));
     let [left, right, _, bottom] = bounds;
     let curves =
-        LAST_CURVES.with(|last| last.get_or_compute(&(run.inputs.clone(), bounds), |_| Curves::new(run, bounds)));
+        LAST_CURVES.with(|last| last.get_or_compute(&(run.settings().clone(), bounds), |_| Curves::new(run, bounds)));
     let [drawing, now] = reveal(playhead.as_ref(), [*at, run.settings().end], bounds, drawing(&curves));
 
     let times_y = bottom + n_lanes(run) * LANE_PITCH + 15;

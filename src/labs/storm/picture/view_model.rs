@@ -90,7 +90,7 @@ impl Snapshot {
         let at = drawn_time(run, at);
         let server = server_state(run, at);
         let breaker = breaker_at(run, at);
-        let has_fallback = run.inputs.options.has_fallback(at);
+        let has_fallback = run.settings().has_fallback(at);
         let n_attempts = sum_last_second(run, at, |slot| slot.n_sent + slot.n_cut_off);
         let n_retries = n_attempts - sum_last_second(run, at, |slot| slot.n_asked);
 

@@ -4,7 +4,7 @@ use faultline_model::job;
 use faultline_model::retry_storm::{Incident, Recovery, ServiceJob, Settings};
 use faultline_model::tick::Tick;
 
-use super::Run;
+use super::{Run, stays_stalled};
 use crate::lab_kit::goals::values::{seconds, whole};
 use crate::lab_kit::goals::{Condition, Table};
 use crate::labs::storm::strings;
@@ -51,14 +51,12 @@ pub fn measures() -> Table<Settings, Run> {
 
 /// Adds up all outages. A stall that no press ends counts until the end of the run.
 fn total_outage(run: &Run) -> Tick {
-    let limit = if run.inputs.stays_stalled() { run.settings().end } else { Tick(u64::MAX) };
+    let limit = if stays_stalled(run.settings()) { run.settings().end } else { Tick(u64::MAX) };
     Tick(run.outages.iter().map(|outage| (outage.span.end.min(limit) - outage.span.start).0).sum())
 }
 
 fn is_healthy_without_incident(run: &Run) -> bool {
-    let settings = Settings { trouble_for: Tick::ZERO, ..*run.settings() };
-    let mut options = run.inputs.options.clone();
-    options.earlier_outages.clear();
+    let settings = Settings { trouble_for: Tick::ZERO, earlier_outages: Vec::new(), ..run.settings().clone() };
     // The first test spares the longest runs.
-    run.has_capacity() && job::run(ServiceJob::with_options(&settings, &options)).recovery == Recovery::NeverDown
+    run.has_capacity() && job::run(ServiceJob::new(&settings)).recovery == Recovery::NeverDown
 }

@@ -7,7 +7,7 @@ use faultline_model::maths::storm::{ClosedForm, conclusive_end};
 use faultline_model::retry_storm::contention::{BackoffStrategy, Effort, update};
 use faultline_model::retry_storm::{Breaker, QueueDiscipline, Recovery, RetryBackoff, ServiceJob, Settings};
 
-use super::Inputs;
+use super::{predicted_recovery, run_settings};
 use crate::labs::storm::settings::{RUN_MAX, StormConfig};
 
 /// Number of runs per mitigation or backoff strategy.
@@ -42,11 +42,12 @@ impl Mitigation {
             order: QueueDiscipline::OldestFirst,
             drops_expired: false,
             breaker: None,
-            ..base.run
+            breaker_rules: None,
+            ..base.run.clone()
         };
         (self.apply)(&mut settings);
-        let mut config = StormConfig { run: settings, breaker_rules: None, at: None, ..base.clone() };
-        config.run.end = conclusive_end(&Inputs::new(&config).settings).min(RUN_MAX);
+        let mut config = StormConfig { run: settings, at: None, ..base.clone() };
+        config.run.end = conclusive_end(&run_settings(&config)).min(RUN_MAX);
         config
     }
 }
@@ -86,10 +87,10 @@ impl TrialsJob {
         TrialsJob { base: base.clone(), results: Vec::new(), n_done: 0, after_s: Vec::new(), run: None }
     }
 
-    fn inputs(&self) -> Inputs {
+    fn settings(&self) -> Settings {
         let mut config = MITIGATIONS[self.results.len()].apply_alone(&self.base);
         config.run.seed = config.run.seed.wrapping_add(self.n_done.into());
-        Inputs::new(&config)
+        run_settings(&config)
     }
 }
 
@@ -97,10 +98,9 @@ impl Job for TrialsJob {
     type Output = Vec<TrialResult>;
 
     fn advance(&mut self, units: u32) -> Option<Vec<TrialResult>> {
-        let inputs = self.inputs();
-        let settings = inputs.settings;
+        let settings = self.settings();
         let outcome =
-            self.run.get_or_insert_with(|| ServiceJob::with_options(&settings, &inputs.options)).advance(units)?;
+            self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
         self.run = None;
         self.n_done += 1;
         match outcome.goodput_recovery(&settings) {
@@ -113,8 +113,8 @@ impl Job for TrialsJob {
         }
         let after_s = std::mem::take(&mut self.after_s);
         let result = TrialResult {
+            formula: predicted_recovery(&settings),
             settings,
-            formula: inputs.closed_form(),
             n_runs: std::mem::take(&mut self.n_done),
             n_recovered: after_s.len() as u32,
             recovery_time: Mean::from_samples(after_s.into_iter()),

@@ -11,7 +11,7 @@ use faultline_model::job::{self, Job};
 use faultline_model::maths::storm::{self, ClosedForm};
 use faultline_model::retry_storm::breaker::{Defaults, State};
 use faultline_model::retry_storm::{
-    Event, EventKind, Incident, Options, Outage, Record, RecordingJob, Recovery, SLOT, ServiceOutcome, Settings,
+    Event, EventKind, Incident, Outage, Record, RecordingJob, Recovery, SLOT, ServiceOutcome, Settings,
 };
 use faultline_model::tick::Tick;
 
@@ -22,7 +22,7 @@ use crate::viz::playback::trace_index::TraceIndex;
 use crate::viz::playback::{Timeline, event_list};
 
 thread_local! {
-    static LAST_RESULT: LastResult<Inputs, Run> = const { LastResult::new() };
+    static LAST_RESULT: LastResult<Settings, Run> = const { LastResult::new() };
 }
 
 /// Returns whether a run has so few requests that each one is drawn.
@@ -30,48 +30,38 @@ pub fn is_small(settings: &Settings) -> bool {
     settings.asked_per_s < 10
 }
 
-/// The model's inputs for a configuration. The incident of the settings is the run's last outage.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Inputs {
-    pub settings: Settings,
-    pub options: Options,
+/// Returns the model's settings with the presses applied. Their incident is the run's last outage.
+pub fn run_settings(config: &StormConfig) -> Settings {
+    let mut settings = config.run.clone();
+    settings.fallback = fallback_spans(&config.presses);
+    settings.records_requests = is_small(&settings);
+    if config.presses.iter().any(|timed| timed.press.is_on_server()) {
+        settings.earlier_outages = outages(&config.run, &config.presses);
+        settings.earlier_outages.retain(|outage| outage.span.start < config.run.end);
+        settings.trouble_for = Tick::ZERO;
+        if let Some(Outage { incident, span, .. }) = settings.earlier_outages.pop() {
+            settings.trouble = incident;
+            settings.trouble_at = span.start;
+            settings.trouble_for = span.end - span.start;
+        }
+    }
+    settings
 }
 
-impl Inputs {
-    pub fn new(config: &StormConfig) -> Inputs {
-        let mut settings = config.run;
-        let mut options = Options::default();
-        options.breaker = config.breaker_rules;
-        options.fallback = fallback_spans(&config.presses);
-        options.records_requests = is_small(&settings);
-        if config.presses.iter().any(|timed| timed.press.is_on_server()) {
-            options.earlier_outages = outages(&settings, &config.presses);
-            options.earlier_outages.retain(|outage| outage.span.start < settings.end);
-            settings.trouble_for = Tick::ZERO;
-            if let Some(Outage { incident, span, .. }) = options.earlier_outages.pop() {
-                settings.trouble = incident;
-                settings.trouble_at = span.start;
-                settings.trouble_for = span.end - span.start;
-            }
-        }
-        Inputs { settings, options }
-    }
+/// Returns whether a press has stalled the server, and none resumes it.
+pub fn stays_stalled(settings: &Settings) -> bool {
+    settings.incident_end() == NEVER
+}
 
-    /// Returns whether a press has stalled the server, and none resumes it.
-    pub fn stays_stalled(&self) -> bool {
-        self.settings.incident_end() == NEVER
-    }
-
-    /// Predicts the recovery. The formula covers a single outage of a known length.
-    pub fn closed_form(&self) -> Option<ClosedForm> {
-        let applies = self.options.earlier_outages.is_empty() && !self.stays_stalled();
-        if applies { storm::closed_form(&self.settings) } else { None }
-    }
+/// Predicts the recovery. The formula covers a single outage of a known length.
+pub fn predicted_recovery(settings: &Settings) -> Option<ClosedForm> {
+    let applies = settings.earlier_outages.is_empty() && !stays_stalled(settings);
+    if applies { storm::closed_form(settings) } else { None }
 }
 
 /// A finished run.
 pub struct Run {
-    pub inputs: Inputs,
+    settings: Settings,
     pub outcome: ServiceOutcome,
     pub record: Record,
     pub outages: Vec<Outage>,
@@ -79,20 +69,20 @@ pub struct Run {
     pub breaker_states: Vec<(State, Range<Tick>)>,
 }
 
-/// Runs the model, or returns the cached result if the inputs are unchanged.
+/// Runs the model, or returns the cached result if the settings are unchanged.
 pub fn simulate(config: &StormConfig) -> Rc<Run> {
-    LAST_RESULT.with(|cache| cache.get_or_compute(&Inputs::new(config), |inputs| job::run(RunJob::new(inputs))))
+    LAST_RESULT.with(|cache| cache.get_or_compute(&run_settings(config), |settings| job::run(RunJob::new(settings))))
 }
 
 /// Resumable job that computes a [`Run`].
 pub struct RunJob {
-    inputs: Inputs,
+    settings: Settings,
     model: RecordingJob,
 }
 
 impl RunJob {
-    pub fn new(inputs: &Inputs) -> RunJob {
-        RunJob { inputs: inputs.clone(), model: RecordingJob::new(&inputs.settings, &inputs.options) }
+    pub fn new(settings: &Settings) -> RunJob {
+        RunJob { settings: settings.clone(), model: RecordingJob::new(settings) }
     }
 }
 
@@ -101,10 +91,9 @@ impl Job for RunJob {
 
     fn advance(&mut self, units: u32) -> Option<Run> {
         let (outcome, record) = self.model.advance(units)?;
-        let Inputs { settings, options } = &self.inputs;
-        let outages = options.outages(settings);
-        let breaker_states = breaker_states(settings, &outcome.events);
-        Some(Run { inputs: self.inputs.clone(), outcome, record, outages, breaker_states })
+        let outages = self.settings.outages();
+        let breaker_states = breaker_states(&self.settings, &outcome.events);
+        Some(Run { settings: self.settings.clone(), outcome, record, outages, breaker_states })
     }
 
     fn done_permille(&self) -> u16 {
@@ -133,11 +122,11 @@ fn breaker_states(settings: &Settings, events: &[Event]) -> Vec<(State, Range<Ti
 
 impl Run {
     pub fn settings(&self) -> &Settings {
-        &self.inputs.settings
+        &self.settings
     }
 
     pub fn breaker_rules(&self) -> Option<Defaults> {
-        self.inputs.options.breaker_rules(self.settings())
+        self.settings.breaker_in_use()
     }
 
     /// Returns the incident in progress at a time, if any.
@@ -203,7 +192,7 @@ impl Run {
         let mut stops: Vec<(Tick, String)> = (1..=end.0 / STOP).map(|nth| (Tick(nth * STOP), String::new())).collect();
         let events = self.events().map(|event| (event.at, log_line(event.what)));
         let fallback =
-            self.inputs.options.fallback.iter().flat_map(|span| {
+            self.settings.fallback.iter().flat_map(|span| {
                 [(span.start, "the fallback is switched on"), (span.end, "the fallback is switched off")]
             });
         let fallback = fallback.filter(|(at, _)| *at <= end).map(|(at, text)| (at, text.to_owned()));

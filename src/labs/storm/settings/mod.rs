@@ -92,8 +92,6 @@ const CAPACITIES: &[u32] = &[5, 10, 50, 100, 200, 300, 400, 500, 600, 800, 1_000
 #[derive(Debug, Clone, PartialEq)]
 pub struct StormConfig {
     pub run: Settings,
-    /// Rules that replace the defaults of the run's circuit breaker.
-    pub breaker_rules: Option<Defaults>,
     /// The presses in the picture, in order of time.
     pub presses: Vec<TimedPress>,
     /// Mean service time, if the user entered their own figures. The capacity is then derived from it.
@@ -108,7 +106,6 @@ impl Default for StormConfig {
     fn default() -> Self {
         StormConfig {
             run: Settings::DEFAULT,
-            breaker_rules: None,
             presses: Vec::new(),
             service_time: None,
             at: None,
@@ -134,13 +131,13 @@ impl StormConfig {
 }
 
 const BREAKER: Lens<StormConfig, BreakerChoice> = Lens {
-    get: |config| match (config.run.breaker, config.breaker_rules) {
+    get: |config| match (config.run.breaker, config.run.breaker_rules) {
         (None, _) => BreakerChoice::Off,
         (Some(_), Some(_)) => BreakerChoice::Simple,
         (Some(library), None) => BreakerChoice::Library(library),
     },
     set: |config, choice| {
-        (config.run.breaker, config.breaker_rules) = match choice {
+        (config.run.breaker, config.run.breaker_rules) = match choice {
             BreakerChoice::Off => (None, None),
             BreakerChoice::Simple => (Some(Breaker::Gobreaker), Some(SIMPLE_RULES)),
             BreakerChoice::Library(library) => (Some(library), None),

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use self::theory::theory;
 use super::run::challenge::measures;
 use super::run::mitigations::{MITIGATIONS, Mitigation, TrialResult, TrialsJob, contention_results};
-use super::run::{Inputs, Run};
+use super::run::{Run, run_settings, stays_stalled};
 use super::settings::StormConfig;
 use super::strings;
 use crate::lab_kit::controls::advanced::{ADVANCED, advanced};
@@ -108,10 +108,10 @@ struct MitigationsProps {
 /// Table of mitigations, best first, each with a button that applies it.
 #[component]
 fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -> Html {
-    let inputs = Inputs::new(base);
+    let settings = run_settings(base);
     // Without an end of the outage, there is no time to recover.
-    let can_compare = !inputs.stays_stalled();
-    let lacks_outage = !can_compare || inputs.settings.trouble_for == Tick::ZERO;
+    let can_compare = !stays_stalled(&settings);
+    let lacks_outage = !can_compare || settings.trouble_for == Tick::ZERO;
     let job = use_job_if(*is_open && can_compare, base.clone(), || Some(TrialsJob::new(base)));
     let contention = use_memo(*is_open, |is_open| contention_panel(*is_open));
 

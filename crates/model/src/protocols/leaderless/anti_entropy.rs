@@ -4,14 +4,14 @@
 //! versions of the keys that differ, and is sent what it lacks. Dynamo compares Merkle trees, which find a few
 //! differing keys among millions without sending every digest; for a handful of keys a list is enough.
 
-use super::{Handlers, Hint, Leaderless, Message, Note, Replica, Timer};
+use super::{Hint, Leaderless, Message, Note, Replica, Timer};
 use crate::ids::ShortStr;
 use crate::prng::Fnv1a;
 use crate::protocol::Outbox;
 use crate::protocols::versions::Versions;
 use crate::tick::Tick;
 
-impl Handlers<'_> {
+impl Leaderless {
     pub(super) fn start_background(&self, replica: &mut Replica, out: &mut Outbox<Leaderless>) {
         if self.has_hints {
             out.background(self.hint_after, Timer::HandOff);

@@ -6,7 +6,7 @@
 //!
 //! After responding, the coordinator keeps collecting replies for read repair until its timeout.
 
-use super::{Conflicts, Handlers, Leaderless, Message, Note, Repair, Replica, Timer, read_values};
+use super::{Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, read_values};
 use crate::history::{Command, Outcome, ReadValue, Value};
 use crate::ids::OpId;
 use crate::protocol::{Answer, Origin, Outbox, Request};
@@ -41,7 +41,7 @@ enum Phase {
     Done,
 }
 
-impl Handlers<'_> {
+impl Leaderless {
     pub(super) fn coordinate(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Leaderless>) {
         let op = request.op;
         let empty = versions::no_versions();

@@ -1,88 +1,63 @@
-//! The event handlers that [`Leaderless`] and [`WithOptions`](super::WithOptions) share.
-
-use std::ops::Deref;
+//! The handlers for messages and timers, and the questions about quorums that they ask.
 
 use super::{Conflicts, Leaderless, Message, Note, Replica, Timer, Version};
 use crate::protocol::{Outbox, Protocol, StoredValue};
 use crate::protocols::versions::{self, Versions};
-use crate::quorum_system::{Quorum, QuorumSystem};
+use crate::quorum_system::Quorum;
 use crate::version::COUNTED_MAX;
 
-/// A function like [`versions::absorb`].
-type Absorb = fn(&mut Versions, &[Version], Conflicts, &mut dyn FnMut(&Version, &Version)) -> bool;
-
-/// A configuration, with the options that change how it handles events.
-pub(super) struct Handlers<'a> {
-    config: &'a Leaderless,
-    pub counts_own_hints: bool,
-    pub absorb: Absorb,
-    /// Replaces R and W.
-    pub quorums: Option<&'a QuorumSystem>,
-    pub first_client: Option<u8>,
-}
-
-impl Deref for Handlers<'_> {
-    type Target = Leaderless;
-
-    fn deref(&self) -> &Leaderless {
-        self.config
-    }
-}
-
-impl<'a> Handlers<'a> {
-    /// Creates the handlers without any option.
-    pub fn new(config: &'a Leaderless) -> Handlers<'a> {
-        Handlers { config, counts_own_hints: false, absorb: versions::absorb, quorums: None, first_client: None }
-    }
-
+impl Leaderless {
     /// Merges `new` into `versions`, and returns whether they changed.
-    pub fn merge(&self, versions: &mut Versions, new: &[Version], on_drop: &mut dyn FnMut(&Version, &Version)) -> bool {
-        (self.absorb)(versions, new, self.conflicts, on_drop)
+    pub(super) fn merge(&self, versions: &mut Versions, new: &[Version], on_drop: &mut dyn FnMut(&Version, &Version)) -> bool {
+        if self.respects_causality && self.conflicts == Conflicts::LastWriteWins {
+            return versions::absorb_causally(versions, new, self.conflicts, on_drop);
+        }
+        versions::absorb(versions, new, self.conflicts, on_drop)
     }
 
     /// Returns whether the replicas in a bitmask form a read quorum.
-    pub fn can_read(&self, replicas: u32) -> bool {
-        self.quorums.map_or(replicas.count_ones() >= self.r.into(), |quorums| quorums.read.is_met(replicas))
+    pub(super) fn can_read(&self, replicas: u32) -> bool {
+        self.quorums.as_ref().map_or(replicas.count_ones() >= self.r.into(), |quorums| quorums.read.is_met(replicas))
     }
 
     /// Returns whether the replicas in a bitmask form a write quorum.
-    pub fn can_write(&self, replicas: u32) -> bool {
-        self.quorums.map_or(replicas.count_ones() >= self.w.into(), |quorums| quorums.write.is_met(replicas))
+    pub(super) fn can_write(&self, replicas: u32) -> bool {
+        self.quorums.as_ref().map_or(replicas.count_ones() >= self.w.into(), |quorums| quorums.write.is_met(replicas))
     }
 
     /// Returns the number of replicas in a bitmask, and the size of the smallest read quorum that includes them.
-    pub fn read_shortfall(&self, replicas: u32) -> (u8, u8) {
-        shortfall(replicas, self.r, self.quorums.map(|quorums| &quorums.read))
+    pub(super) fn read_shortfall(&self, replicas: u32) -> (u8, u8) {
+        shortfall(replicas, self.r, self.quorums.as_ref().map(|quorums| &quorums.read))
     }
 
     /// Returns the number of replicas in a bitmask, and the size of the smallest write quorum that includes them.
-    pub fn write_shortfall(&self, replicas: u32) -> (u8, u8) {
-        shortfall(replicas, self.w, self.quorums.map(|quorums| &quorums.write))
+    pub(super) fn write_shortfall(&self, replicas: u32) -> (u8, u8) {
+        shortfall(replicas, self.w, self.quorums.as_ref().map(|quorums| &quorums.write))
     }
 
     /// Logs a note that states R or W, unless other quorums replace them.
-    pub fn note_size(&self, out: &mut Outbox<Leaderless>, note: Note) {
+    pub(super) fn note_size(&self, out: &mut Outbox<Leaderless>, note: Note) {
         if self.quorums.is_none() {
             out.note(note);
         }
     }
 
     /// Returns the number of spares that may stand in. They have no votes and are in no set.
-    pub fn n_fallbacks(&self) -> u8 {
+    pub(super) fn n_fallbacks(&self) -> u8 {
         if self.quorums.is_none() { self.spares } else { 0 }
     }
 
     /// Returns whether a coordinator is part of a client, rather than a server.
-    pub fn is_client(&self, coordinator: u8) -> bool {
+    pub(super) fn is_client(&self, coordinator: u8) -> bool {
         self.first_client.is_some_and(|first| coordinator >= first)
     }
 
-    pub fn is_spare(&self, coordinator: u8) -> bool {
+    pub(super) fn is_spare(&self, coordinator: u8) -> bool {
         !self.is_preferred(coordinator) && !self.is_client(coordinator)
     }
 
     /// Returns the entry of the version vectors that counts a coordinator's writes.
-    pub fn vector_entry(&self, coordinator: u8) -> u8 {
+    pub(super) fn vector_entry(&self, coordinator: u8) -> u8 {
         if self.conflicts == Conflicts::LastWriteWins {
             return coordinator;
         }
@@ -91,7 +66,7 @@ impl<'a> Handlers<'a> {
         client.and_then(|client| (COUNTED_MAX as u8 - 1).checked_sub(client)).unwrap_or(coordinator)
     }
 
-    pub fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {
+    pub(super) fn handle_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {
         match message {
             Message::Store { task, key, versions } => {
                 replica.absorb(*key, versions, self, out);
@@ -121,7 +96,7 @@ impl<'a> Handlers<'a> {
         }
     }
 
-    pub fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Leaderless>) {
+    pub(super) fn handle_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Leaderless>) {
         match timer {
             Timer::GiveUp(op) => self.give_up(replica, op, out),
             Timer::StandIns(op) => self.use_fallbacks(replica, op, out),
@@ -132,7 +107,7 @@ impl<'a> Handlers<'a> {
 
     /// With too few live replicas for either quorum, no request succeeds. What returns with the crashed replicas is
     /// then the result of merging all replicas' data.
-    pub fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
+    pub(super) fn merged_after_recovery(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
         let up = (0..self.n).zip(replicas).fold(0, |up, (id, (_, is_up))| up | u32::from(*is_up) << id);
         if self.can_read(up) || self.can_write(up) {
             return Vec::new();
@@ -153,4 +128,29 @@ fn shortfall(replicas: u32, size: u8, quorum: Option<&Quorum>) -> (u8, u8) {
     let n_answers = replicas.count_ones() as u8;
     let n_needed = quorum.map_or(size, |quorum| n_answers + quorum.n_missing(replicas).unwrap_or(1));
     (n_answers, n_needed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::Property;
+    use crate::prng;
+    use crate::tick::Tick;
+    use crate::world::{Setup, run};
+
+    #[test]
+    fn replicas_that_respect_causality_converge_whatever_their_clocks() {
+        let cluster = Leaderless { anti_entropy: Some(Tick(10_000)), respects_causality: true, ..Leaderless::new(3, 1, 1) };
+        for seed in 0..200 {
+            let mut rng = prng::stream(seed, "causal", "steps");
+            let mut steps = String::from("0 skew r0 90;0 skew r1 45;0 partition r0 | r1 | r2;80 heal");
+            for nth in 1..8 {
+                let [client, replica] = [0; 2].map(|_| prng::pick(&mut rng, &[0, 1, 2]));
+                steps += &format!(";{} write c{client} r{replica} x={nth}", 10 * nth);
+            }
+            let setup = Setup { seed, settle: Tick(500_000), ..Setup::from_steps(&cluster, &steps).expect("steps") };
+            let verdicts = run(&cluster, &setup).check(&cluster);
+            assert!(verdicts.iter().any(|it| it.property == Property::Converged && it.holds()), "{steps}");
+        }
+    }
 }

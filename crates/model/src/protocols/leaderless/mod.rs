@@ -12,7 +12,7 @@
 //! Concurrent writes are resolved by last-write-wins, or kept as siblings until a client that has read both writes
 //! again ([`versions`]).
 //!
-//! [`WithOptions`] adds the behaviours of real stores that this textbook protocol lacks.
+//! Behaviours of real stores that the textbook protocol lacks, such as failure detection, are off by default.
 //!
 //! Not modelled: the hash ring and membership (all keys share one preference list), Merkle trees (digests are compared
 //! key by key), the delay of a failure detector, and deletion.
@@ -22,21 +22,20 @@ mod coordinate;
 mod distances;
 mod handlers;
 mod message;
-mod options;
+mod refusal;
 
 pub use super::versions::{Conflicts, Version};
 use coordinate::PendingOp;
 pub use distances::Distances;
-use handlers::Handlers;
 pub use message::{Message, Note};
-pub use options::{Options, WithOptions};
 
 use super::discards::{DiscardLog, Merge};
 use super::versions::{self, Versions};
 use crate::history::ReadValue;
-use crate::ids::{OpId, ShortStr};
+use crate::ids::{Endpoint, OpId, ShortStr};
 use crate::maths::latency::Leg;
-use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
+use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::quorum_system::{QuorumSystem, RoundTrips};
 use crate::tick::Tick;
 
 /// Configuration of leaderless replication.
@@ -62,6 +61,24 @@ pub struct Leaderless {
     pub timeout: Tick,
     /// How long the coordinator waits before using a fallback replica. Also the interval between handoff attempts.
     pub hint_after: Tick,
+    /// Whether the coordinator knows at once which replicas are down or partitioned from it. If the rest are no quorum,
+    /// it refuses the request, which then has no effect.
+    pub detects_failures: bool,
+    /// Whether, with hinted handoff, the coordinator itself stands in for every silent replica. One server can then
+    /// make a sloppy quorum, as in Riak.
+    pub counts_own_hints: bool,
+    /// Whether, under last-write-wins, a write replaces the versions that its client had seen whatever their timestamps.
+    pub respects_causality: bool,
+    /// The quorums, in place of any R and any W replicas. Spares then stand in for nobody.
+    pub quorums: Option<QuorumSystem>,
+    /// The first of the simulator's replicas that are clients which coordinate for themselves (section 6.4 of the
+    /// Dynamo paper). They never count towards a quorum: with [`Self::counts_own_hints`], a replica that has replied
+    /// stands in. With siblings, they take the last entries of the version vectors, whose servers must not coordinate.
+    pub first_client: Option<u8>,
+    /// A latency for each replica, which is added to the network's.
+    pub round_trips: RoundTrips,
+    /// A latency for each pair of a client and a replica, in place of [`Self::round_trips`].
+    pub distances: Option<Distances>,
 }
 
 /// Read repair: how a read's coordinator treats replicas that returned stale values.
@@ -129,6 +146,13 @@ impl Leaderless {
             conflicts: Conflicts::LastWriteWins,
             timeout: Tick::from_millis(50),
             hint_after: Tick::from_millis(20),
+            detects_failures: false,
+            counts_own_hints: false,
+            respects_causality: false,
+            quorums: None,
+            first_client: None,
+            round_trips: RoundTrips::default(),
+            distances: None,
         }
     }
 
@@ -139,6 +163,14 @@ impl Leaderless {
 
     fn is_preferred(&self, replica: u8) -> bool {
         replica < self.n
+    }
+
+    /// Returns the client for which a replica coordinates, or else the endpoint itself.
+    fn place_of(&self, endpoint: Endpoint) -> Endpoint {
+        match (endpoint, self.first_client) {
+            (Endpoint::Replica(replica), Some(first)) if replica >= first => Endpoint::Client(replica - first),
+            _ => endpoint,
+        }
     }
 }
 
@@ -171,13 +203,13 @@ impl Replica {
     }
 
     /// Merges versions and logs any that last-write-wins drops. Returns whether anything changed.
-    fn absorb(&mut self, key: ShortStr, new: &[Version], handlers: &Handlers, out: &mut Outbox<Leaderless>) -> bool {
+    fn absorb(&mut self, key: ShortStr, new: &[Version], config: &Leaderless, out: &mut Outbox<Leaderless>) -> bool {
         let before = self.versions(key);
-        let is_changed = self.merge_versions(key, new, handlers, &mut |kept, dropped| {
+        let is_changed = self.merge_versions(key, new, config, &mut |kept, dropped| {
             out.note(Note::Drops { key, kept: kept.value.clone(), dropped: dropped.value.clone() });
         });
 
-        if handlers.conflicts == Conflicts::LastWriteWins {
+        if config.conflicts == Conflicts::LastWriteWins {
             let after = self.versions(key);
             self.discards.record(self.id, out.now, Merge { before: &before, arrived: new, after: &after });
         }
@@ -188,7 +220,7 @@ impl Replica {
         &mut self,
         key: ShortStr,
         new: &[Version],
-        handlers: &Handlers,
+        config: &Leaderless,
         on_drop: &mut dyn FnMut(&Version, &Version),
     ) -> bool {
         let at = match self.data.binary_search_by(|(known, _)| known.cmp(&key)) {
@@ -198,7 +230,7 @@ impl Replica {
                 at
             }
         };
-        handlers.merge(&mut self.data[at].1, new, on_drop)
+        config.merge(&mut self.data[at].1, new, on_drop)
     }
 }
 
@@ -222,19 +254,22 @@ impl Protocol for Leaderless {
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
-        Handlers::new(self).start_background(replica, out);
+        self.start_background(replica, out);
     }
 
     fn on_request(&self, replica: &mut Replica, request: &Request, out: &mut Outbox<Self>) {
-        Handlers::new(self).coordinate(replica, request, out);
+        match self.refusal(&request.action, out) {
+            Some(outcome) => out.answer(request.client, Answer { op: request.op, outcome, context: request.context }),
+            None => self.coordinate(replica, request, out),
+        }
     }
 
     fn on_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Self>) {
-        Handlers::new(self).on_message(replica, from, message, out);
+        self.handle_message(replica, from, message, out);
     }
 
     fn on_timer(&self, replica: &mut Replica, timer: Timer, out: &mut Outbox<Self>) {
-        Handlers::new(self).on_timer(replica, timer, out);
+        self.handle_timer(replica, timer, out);
     }
 
     fn on_crash(&self, replica: &mut Replica) {
@@ -250,6 +285,23 @@ impl Protocol for Leaderless {
             Message::Fetch { .. } | Message::Digest { .. } => Leg::Read,
             Message::Fetched { .. } | Message::Sync { .. } => Leg::Reply,
         }
+    }
+
+    fn link_delay(&self, from: Endpoint, to: Endpoint) -> Option<Tick> {
+        if let Some(distances) = self.distances {
+            return Some(distances.between(self.n, self.place_of(from), self.place_of(to)));
+        }
+
+        let server = |end: Endpoint| match end {
+            Endpoint::Replica(id) if !self.is_client(id) => Some(id),
+            _ => None,
+        };
+        (!self.round_trips.is_empty()).then(|| self.round_trips.one_way(server(from), server(to)))
+    }
+
+    fn link_variation(&self, leg: Leg) -> Option<[u32; 2]> {
+        let varies = self.distances.is_some() && leg == Leg::Write;
+        varies.then_some(Distances::WRITE_PERCENT)
     }
 
     fn holdings(&self, replica: &Replica) -> Vec<StoredValue> {
@@ -275,7 +327,7 @@ impl Protocol for Leaderless {
     }
 
     fn awaited(&self, replicas: &[(Replica, bool)]) -> Vec<StoredValue> {
-        Handlers::new(self).awaited(replicas)
+        self.merged_after_recovery(replicas)
     }
 }
 

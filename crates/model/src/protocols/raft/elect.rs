@@ -111,7 +111,7 @@ impl Raft {
         last: LogPosition,
         out: &mut Outbox<Self>,
     ) {
-        if self.rules.is_sticky && term > replica.term && self.hears_leader(replica, out.clock) {
+        if self.has_sticky_leader && term > replica.term && self.hears_leader(replica, out.clock) {
             // It neither adopts the term nor replies.
             return out.note(Note::Refuses { candidate: from, why: VoteRejection::HearsLeader });
         }

@@ -17,6 +17,7 @@ use super::LogPosition;
 
 /// One log per server, each given as the terms of its entries. Servers are numbered from 0 and indexes from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct InitialLogs(Vec<Vec<u16>>);
 
 /// The reason why a text is not a list of logs.

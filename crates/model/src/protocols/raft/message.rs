@@ -3,7 +3,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use super::with_logs::NOBODY;
+use super::start::NOBODY;
 use super::{Entry, LogPosition};
 use crate::protocol::Request;
 

@@ -5,7 +5,7 @@
 //! appends client requests to its log and replicates them with AppendEntries (`replicate.rs`). An entry is *committed*
 //! once a majority stores it, and only then does its client get a response.
 //!
-//! Each [`SafetyRule`] can be disabled individually, to show why it is needed. [`RaftWithLogs`] starts the servers
+//! Each [`SafetyRule`] can be disabled individually, to show why it is needed. The servers can start
 //! from [`InitialLogs`], such as those of the paper's Figures 7 and 8.
 //!
 //! **Durable state:** the current term, the vote and the log. A crash loses the known leader, the commit index and the
@@ -14,7 +14,7 @@
 //! **Differences from etcd.** Reads go through the log, as in the paper's basic form, whereas etcd confirms leadership
 //! with a majority (ReadIndex). A new leader therefore needs no immediate no-op entry; the next request serves that
 //! purpose. A partitioned leader stays leader and commits nothing, whereas etcd's steps down after a while
-//! (CheckQuorum). etcd always has [leader stickiness](Raft::with_leader_stickiness), which is optional here.
+//! (CheckQuorum). etcd always has [leader stickiness](Raft::has_sticky_leader), which is optional here.
 //!
 //! **At-most-once execution.** A leader ignores an operation if its log already has the same or a later one from that
 //! client. A leader that commits an entry it accepted itself responds to the client even if it crashed in between,
@@ -30,13 +30,12 @@ mod message;
 mod replicate;
 pub mod rules;
 pub mod trials;
-mod with_logs;
+mod start;
 
 pub use initial_logs::{EntryOutlook, ImpossibleLogs, InitialLogs, ParseLogsError};
 pub use log::{Entry, LogPosition};
 pub use message::{AppendResult, Message, Note, VoteRejection};
 pub use rules::{SafetyRule, SafetyRules};
-pub use with_logs::RaftWithLogs;
 
 pub use crate::deprecated::in_protocols_raft::*;
 use crate::maths::latency::Leg;
@@ -46,11 +45,11 @@ use crate::tick::Tick;
 use log::Log;
 
 /// Raft configuration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Raft {
     /// Number of servers, 1 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX). Must equal the run's number of replicas.
-    /// `r0` starts as leader of term 1.
+    /// `r0` starts as leader of term 1, unless there are [`Self::initial_logs`].
     pub n: u8,
     /// Heartbeat interval. With 0, a leader sends only one heartbeat, when it is elected.
     pub heartbeat: Tick,
@@ -62,6 +61,12 @@ pub struct Raft {
     pub has_pre_vote: bool,
     /// A server whose election timer never starts an election.
     pub bystander: Option<u8>,
+    /// Leader stickiness: whether a leader ignores candidates, and so does a follower that has heard from a leader
+    /// within the minimum election timeout (Ongaro's thesis, §4.2.3), as in etcd.
+    pub has_sticky_leader: bool,
+    /// The logs from which the servers start. Every server is then a follower in the highest term of any log, with no
+    /// vote cast and commit index 0. The given entries change no key.
+    pub initial_logs: Option<InitialLogs>,
 }
 
 /// A Raft server's state.
@@ -143,17 +148,9 @@ impl Raft {
             rules: SafetyRules::ALL,
             has_pre_vote: false,
             bystander: None,
+            has_sticky_leader: false,
+            initial_logs: None,
         }
-    }
-
-    /// Returns the configuration with leader stickiness on or off. With it, a leader ignores candidates, and so does a
-    /// follower that has heard from a leader within the minimum election timeout (Ongaro's thesis, §4.2.3), as in etcd.
-    ///
-    /// The setting is part of `rules`, so replacing that field resets it.
-    #[must_use]
-    pub fn with_leader_stickiness(mut self, is_on: bool) -> Raft {
-        self.rules.is_sticky = is_on;
-        self
     }
 
     /// Returns the quorum size, which includes the candidate or leader itself.
@@ -249,7 +246,7 @@ impl Protocol for Raft {
     type Replica = Replica;
 
     fn replica(&self, id: u8) -> Replica {
-        Replica {
+        let mut replica = Replica {
             id,
             term: 1,
             voted_for: Some(0),
@@ -260,7 +257,11 @@ impl Protocol for Raft {
             election_timer: 0,
             last_leader_contact: None,
             queued: Vec::new(),
+        };
+        if let Some(logs) = &self.initial_logs {
+            replica.start_from(logs);
         }
+        replica
     }
 
     fn on_start(&self, replica: &mut Replica, out: &mut Outbox<Self>) {

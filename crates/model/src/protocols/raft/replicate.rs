@@ -92,7 +92,7 @@ impl Raft {
             out.follow();
         }
         replica.role = Role::Follower { leader: Some(leader) };
-        replica.last_leader_contact = (self.has_pre_vote || self.rules.is_sticky).then_some(out.clock);
+        replica.last_leader_contact = (self.has_pre_vote || self.has_sticky_leader).then_some(out.clock);
         self.reset_election_timer(replica, out);
         if !replica.queued.is_empty() {
             replica.queued.drain(..).for_each(|request| out.send(leader, Message::Forward(request.into())));

@@ -32,10 +32,6 @@ pub enum SafetyRule {
 pub struct SafetyRules {
     /// Bitmask of the disabled rules.
     off: u8,
-    /// See [`Raft::with_leader_stickiness`](super::Raft::with_leader_stickiness). It is not in `Raft` itself, where a
-    /// new field would break struct literals.
-    #[cfg_attr(feature = "serde", serde(default))]
-    pub(super) is_sticky: bool,
 }
 
 impl SafetyRule {
@@ -52,7 +48,7 @@ impl SafetyRule {
 
 impl SafetyRules {
     /// All rules enabled: standard Raft.
-    pub const ALL: SafetyRules = SafetyRules { off: 0, is_sticky: false };
+    pub const ALL: SafetyRules = SafetyRules { off: 0 };
 
     pub fn has(self, rule: SafetyRule) -> bool {
         self.off >> rule as u8 & 1 == 0
@@ -62,7 +58,7 @@ impl SafetyRules {
     #[must_use]
     pub fn with(self, rule: SafetyRule, is_on: bool) -> SafetyRules {
         let bit = 1 << rule as u8;
-        SafetyRules { off: if is_on { self.off & !bit } else { self.off | bit }, ..self }
+        SafetyRules { off: if is_on { self.off & !bit } else { self.off | bit } }
     }
 
     /// Returns all rules except `rule`.

@@ -2,8 +2,8 @@
 //!
 //! A follower acknowledges an entry on receipt and applies it after the replication lag, as a database writes its log
 //! before its tables. Entries' lags run concurrently, but no entry overtakes an earlier one (with [`Apply::PerKey`], an
-//! earlier one for the same key). A leader applies entries immediately, or once they are acknowledged if its
-//! [`Options`](super::Options) say so. A new leader first applies its whole backlog.
+//! earlier one for the same key). A leader applies entries immediately, or once they are acknowledged if it
+//! [hides the others](SingleLeader::hides_unacknowledged). A new leader first applies its whole backlog.
 
 use super::{Apply, Entry, Note, Replica, SingleLeader, Timer};
 use crate::protocol::Outbox;
@@ -24,7 +24,7 @@ impl SingleLeader {
     /// Applies the entries that a leader may show to its readers.
     pub(super) fn apply_as_leader(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let first_hidden = match &replica.leader_state {
-            Some(leader_state) if replica.options.hides_unacknowledged => leader_state.first_pending(),
+            Some(leader_state) if self.hides_unacknowledged => leader_state.first_pending(),
             _ => None,
         };
         replica.log.apply_before(first_hidden.unwrap_or(replica.log.len() + 1));

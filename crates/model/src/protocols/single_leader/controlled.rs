@@ -22,7 +22,7 @@ impl SingleLeader {
     /// Places a replica under the controller at the start of the run, if the settings call for one.
     pub(super) fn register(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let needs_majority = self.failover.is_some_and(|failover| failover.majority);
-        if needs_majority && replica.options.in_sync.is_some() {
+        if needs_majority && self.in_sync.is_some() {
             replica.assignment = out.controller().map(|controller| *controller.assignment);
         }
     }

@@ -268,7 +268,7 @@ impl SingleLeader {
             _ => 1,
         };
         let can_acknowledge = replicas.iter().any(|(replica, is_up)| {
-            *is_up && replica.leader_state.is_some() && n_up > usize::from(replica.options.min_followers(self.acks))
+            *is_up && replica.leader_state.is_some() && n_up > usize::from(self.min_followers())
         });
         let can_elect = self.failover.is_some() && n_up >= n_voters;
         if can_acknowledge || can_elect {
@@ -389,7 +389,7 @@ impl SingleLeader {
             out.note(Note::Follows { term });
         }
 
-        if !replica.is_isolated_from(term) {
+        if !self.isolates(replica, term) {
             out.send(term.leader, Message::Appended { term, upto: replica.log.len() });
         }
     }

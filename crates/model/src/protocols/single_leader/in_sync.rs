@@ -19,9 +19,6 @@ use crate::protocol::{Answer, Outbox, Request};
 use crate::quorum_system::members;
 use crate::tick::Tick;
 
-/// The timer for an entry's maximum lag. A variant of its own would break users' matches, and pings are numbered from 1.
-pub(super) const LAG_TIMER: Timer = Timer::Unanswered(0);
-
 /// The replicas that must store a write before it is acknowledged: the `acks` of a Kafka producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -75,12 +72,12 @@ impl LeaderState {
 impl Replica {
     /// Returns the set of in-sync replicas, if this replica is a leader that keeps one. It includes the leader.
     pub fn in_sync(&self) -> Option<u32> {
-        self.options.in_sync.and(self.leader_state.as_ref()).map(|leader| leader.in_sync)
+        self.in_sync_rules.and(self.leader_state.as_ref()).map(|leader| leader.in_sync)
     }
 
     /// Returns the highest index that the in-sync set allows a leader to acknowledge.
     pub(super) fn acknowledgeable(&self) -> u32 {
-        let Some((rules, leader)) = self.options.in_sync.zip(self.leader_state.as_ref()) else { return u32::MAX };
+        let Some((rules, leader)) = self.in_sync_rules.zip(self.leader_state.as_ref()) else { return u32::MAX };
         match rules.n_copies(leader.in_sync.count_ones() as u8) {
             None => 0,
             Some(1) => u32::MAX,
@@ -90,7 +87,7 @@ impl Replica {
 
     /// Refuses a write if too few replicas are in sync. Returns whether it must not be executed.
     pub(super) fn refuse_if_too_few(&mut self, request: &Request, out: &mut Outbox<SingleLeader>) -> bool {
-        let Some((rules, in_sync)) = self.options.in_sync.zip(self.in_sync()) else { return false };
+        let Some((rules, in_sync)) = self.in_sync_rules.zip(self.in_sync()) else { return false };
         // A refusal is final, so a duplicate that arrives after the set has grown must have no effect either.
         if self.refused.contains(&request.op) {
             return true;
@@ -107,15 +104,15 @@ impl Replica {
 
     /// Starts the time within which the in-sync followers must acknowledge the newest entry.
     pub(super) fn start_lag_timer(&mut self, out: &mut Outbox<SingleLeader>) {
-        if let Some(rules) = self.options.in_sync {
+        if let Some(rules) = self.in_sync_rules {
             self.lag_timers.push_back((self.term, self.log.len()));
-            out.background(rules.max_lag, LAG_TIMER);
+            out.background(rules.max_lag, Timer::MaxLag);
         }
     }
 
     /// Adds a follower to the in-sync set if it has caught up.
     pub(super) fn admit_if_caught_up(&mut self, follower: u8, out: &mut Outbox<SingleLeader>) {
-        if self.options.in_sync.is_none() {
+        if self.in_sync_rules.is_none() {
             return;
         }
         let Some(leader) = &self.leader_state else { return };

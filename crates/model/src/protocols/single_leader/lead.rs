@@ -2,7 +2,7 @@
 //!
 //! While the leader spends `service` on a write, everything else queues, including followers' pings, so a load spike
 //! makes it look dead. Waiting for acknowledgements does not block other requests. Writes are answered in log order,
-//! and reads see unacknowledged writes unless the [`Options`](super::Options) hide them.
+//! and reads see unacknowledged writes unless the leader [hides them](SingleLeader::hides_unacknowledged).
 //!
 //! A promoted cold standby starts up first, and queues the requests that arrive in the meantime.
 
@@ -31,7 +31,7 @@ pub struct LeaderState {
     pub followers: Vec<Progress>,
     /// Whether the retransmission timer is set.
     pub has_resend_timer: bool,
-    /// The set of [in-sync replicas](super::in_sync), if the options ask for one.
+    /// The set of [in-sync replicas](super::in_sync), if the protocol keeps one.
     pub in_sync: u32,
     /// Length of its log when it took up leadership.
     pub n_inherited: u32,
@@ -188,7 +188,7 @@ impl SingleLeader {
     pub(super) fn respond_to_acked(&self, replica: &mut Replica, out: &mut Outbox<Self>) {
         let acknowledgeable = replica.acknowledgeable();
         let Some(leader_state) = &mut replica.leader_state else { return };
-        let n_needed = usize::from(replica.options.min_followers(self.acks).min(self.n - 1));
+        let n_needed = usize::from(self.min_followers().min(self.n - 1));
         let followers = &leader_state.followers;
         let n_holders = |index: u32| followers.iter().filter(|progress| progress.held >= Some(index)).count();
         let is_ready = |index: u32| index <= acknowledgeable && n_holders(index) >= n_needed;
@@ -199,7 +199,7 @@ impl SingleLeader {
             }
             out.answer(client, Answer { op, outcome, context: index_context(index) });
         }
-        if replica.options.hides_unacknowledged {
+        if self.hides_unacknowledged {
             self.apply_as_leader(replica, out);
         }
     }

@@ -17,30 +17,26 @@
 //! client. A duplicate request therefore has no effect and gets no second response.
 //!
 //! **Caveats.** A write with too few acknowledgements is not rolled back: its client times out, but it stays in the
-//! log. Reads on the leader return writes that no follower has yet, unless its [`Options`] hide them. A request
-//! forwarded to a crashed leader is lost and not retried.
+//! log. Reads on the leader return writes that no follower has yet, unless it
+//! [hides them](SingleLeader::hides_unacknowledged). A request forwarded to a crashed leader is lost and not retried.
 //!
 //! Not modelled: snapshots and log compaction, membership changes, multi-key transactions, and clients that discover
 //! the new leader themselves (service discovery).
 
 mod apply;
-mod batched;
 mod controlled;
 mod failover;
 mod in_sync;
 mod lead;
 mod log;
 mod message;
-mod options;
 mod reads;
 mod replicate;
 
-pub use batched::Batched;
 pub use failover::Failover;
 pub use in_sync::{InSyncHistory, InSyncRules, InSyncSet, ProducerAcks};
 pub use log::{Entry, Term};
 pub use message::{Message, Note};
-pub use options::{Options, WithOptions};
 pub use reads::Reads;
 
 use std::collections::VecDeque;
@@ -72,6 +68,17 @@ pub struct SingleLeader {
     pub service: Tick,
     /// Retransmission interval for unacknowledged entries; at least 1 ms.
     pub retry: Tick,
+    /// How long the leader collects entries before it sends them in a batch, or 0 to send each at once. A crash loses
+    /// the unsent entries, even if asynchronous replication has acknowledged them.
+    pub batch_delay: Tick,
+    /// Whether the leader hides a write from readers until enough followers have acknowledged it, as PostgreSQL and
+    /// etcd do. A follower may then show a write before its leader does, and a restart of the leader reveals the write.
+    pub hides_unacknowledged: bool,
+    /// Whether a replica accepts entries only from the leader that it follows, even without fencing. Two leaders then
+    /// never replicate to each other, like two PostgreSQL primaries.
+    pub isolates_leaders: bool,
+    /// Kafka's in-sync replicas, which take the place of [`Self::acks`].
+    pub in_sync: Option<InSyncRules>,
 }
 
 /// The order in which a follower applies entries.
@@ -88,8 +95,8 @@ pub enum Apply {
 #[derive(Clone, Debug)]
 pub struct Replica {
     id: u8,
-    /// Set by [`WithOptions`]. They are not in [`SingleLeader`], where a new field would break struct literals.
-    options: Options,
+    /// A copy of [`SingleLeader::in_sync`], which is fixed when a run starts.
+    in_sync_rules: Option<InSyncRules>,
     /// Durable.
     log: Log,
     /// Durable: the current term and its leader, which may be this replica.
@@ -100,6 +107,8 @@ pub struct Replica {
     has_started: bool,
     /// Entries that arrived out of order, with their indices.
     out_of_order: Vec<(u32, Entry)>,
+    /// The messages that wait for the end of the batch delay, each with its receiver.
+    delayed: Vec<(u8, Message)>,
     /// Leader state, if it is the leader.
     leader_state: Option<LeaderState>,
     detector: FailureDetector,
@@ -125,13 +134,17 @@ pub enum Timer {
     Apply(u32, Term),
     /// The service time of the current write has elapsed.
     Served(Term),
+    /// The batch delay has elapsed.
+    SendDelayed,
+    /// An entry's [maximum lag](InSyncRules::max_lag) has elapsed.
+    MaxLag,
     /// Time to retransmit entries up to this index, which was the end of the log when the timer was set.
     Resend(Term, u32),
     /// The new leader has finished starting up.
     Ready(Term),
     /// Time to ping the leader.
     Ping,
-    /// Timeout of the ping with this sequence number or, with 0, of an entry's [maximum lag](InSyncRules::max_lag).
+    /// Timeout of the ping with this sequence number.
     #[doc(alias = "PingTimeout")]
     Unanswered(u32),
     /// Time to count the replies to the election for this term.
@@ -153,7 +166,21 @@ impl SingleLeader {
             failover: None,
             service: Tick::ZERO,
             retry: Tick::from_millis(20),
+            batch_delay: Tick::ZERO,
+            hides_unacknowledged: false,
+            isolates_leaders: false,
+            in_sync: None,
         }
+    }
+
+    /// Returns the fewest followers that any acknowledged write is on.
+    pub fn min_followers(&self) -> u8 {
+        self.in_sync.map_or(self.acks, InSyncRules::min_followers)
+    }
+
+    /// Returns whether a replica ignores the leader of `term` because it follows another, or is another.
+    fn isolates(&self, replica: &Replica, term: Term) -> bool {
+        self.isolates_leaders && term != replica.term
     }
 
     /// Returns whether messages from older terms are rejected.
@@ -177,11 +204,6 @@ impl Replica {
     pub fn leads(&self) -> Option<Term> {
         self.leader_state.as_ref().filter(|leader| leader.is_ready).map(|_| self.term)
     }
-
-    /// Returns whether it ignores the leader of `term` because it follows another, or is another.
-    fn is_isolated_from(&self, term: Term) -> bool {
-        self.options.isolates_leaders && term != self.term
-    }
 }
 
 impl Protocol for SingleLeader {
@@ -193,12 +215,13 @@ impl Protocol for SingleLeader {
     fn replica(&self, id: u8) -> Replica {
         Replica {
             id,
-            options: Options::default(),
+            in_sync_rules: self.in_sync,
             log: Log::default(),
             term: Term { number: 1, leader: 0 },
             promised: 1,
             has_started: false,
             out_of_order: Vec::new(),
+            delayed: Vec::new(),
             leader_state: None,
             detector: FailureDetector::default(),
             election: None,
@@ -250,10 +273,11 @@ impl Protocol for SingleLeader {
         match timer {
             Timer::Apply(index, term) => self.on_applicable(replica, index, term, out),
             Timer::Served(term) => self.on_served(replica, term, out),
+            Timer::SendDelayed => replica.delayed.drain(..).for_each(|(to, message)| out.send(to, message)),
+            Timer::MaxLag => self.on_lag_timer(replica, out),
             Timer::Resend(term, upto) => self.resend(replica, term, upto, out),
             Timer::Ready(term) => self.on_ready(replica, term, out),
             Timer::Ping => self.ping(replica, out),
-            in_sync::LAG_TIMER => self.on_lag_timer(replica, out),
             Timer::Unanswered(number) => self.on_unanswered(replica, number, out),
             Timer::Count(number) => self.on_count(replica, number, out),
             Timer::TryAgain(n_pings) => self.try_again(replica, n_pings, out),
@@ -262,6 +286,7 @@ impl Protocol for SingleLeader {
 
     fn on_crash(&self, replica: &mut Replica) {
         replica.out_of_order.clear();
+        replica.delayed.clear();
         replica.leader_state = None;
         replica.detector = FailureDetector::default();
         replica.election = None;

@@ -7,13 +7,14 @@
 //!
 //! With fencing, entries are accepted only from the leader of the highest known term, and only after its announcement
 //! has reconciled the logs ([`failover`](super::failover)). Without fencing, any leader's entries are accepted, unless
-//! the [`Options`](super::Options) isolate the leaders. If two leaders fill the same index, the first entry to arrive
-//! stays and the logs diverge permanently.
+//! [leaders are isolated](SingleLeader::isolates_leaders). If two leaders fill the same index, the first entry to
+//! arrive stays and the logs diverge permanently.
 
 use std::rc::Rc;
 
 use super::{Entry, Message, Note, Replica, SingleLeader, Term, Timer};
 use crate::protocol::Outbox;
+use crate::tick::Tick;
 
 /// Maximum number of entries per message.
 const BATCH_MAX: usize = 32;
@@ -29,7 +30,8 @@ impl SingleLeader {
             let progress = &mut leader_state.followers[usize::from(peer)];
             if progress.held.is_some() && progress.sent + 1 == index {
                 progress.sent = index;
-                out.send(peer, Message::Append { term, first: index, entries: entries.clone() });
+                let append = Message::Append { term, first: index, entries: entries.clone() };
+                self.send_or_delay(&mut replica.delayed, peer, append, out);
             }
         }
         self.set_resend_timer(replica, out);
@@ -42,7 +44,18 @@ impl SingleLeader {
         let first = progress.sent + 1;
         let entries: Rc<[Entry]> = replica.log.slice(first, BATCH_MAX).into();
         progress.sent += entries.len() as u32;
-        out.send(peer, Message::Append { term: replica.term, first, entries });
+        self.send_or_delay(&mut replica.delayed, peer, Message::Append { term: replica.term, first, entries }, out);
+    }
+
+    /// Sends entries at once, or adds them to those that wait for the end of the [batch delay](Self::batch_delay).
+    fn send_or_delay(&self, delayed: &mut Vec<(u8, Message)>, peer: u8, append: Message, out: &mut Outbox<Self>) {
+        if self.batch_delay == Tick::ZERO {
+            return out.send(peer, append);
+        }
+        if delayed.is_empty() {
+            out.timer(self.batch_delay, Timer::SendDelayed);
+        }
+        delayed.push((peer, append));
     }
 
     /// Sets the retransmission timer if any entry is unacknowledged.
@@ -90,7 +103,7 @@ impl SingleLeader {
             return;
         }
         let is_fenced_off = self.has_fencing() && term != replica.term;
-        if is_fenced_off || replica.is_isolated_from(term) {
+        if is_fenced_off || self.isolates(replica, term) {
             return;
         }
 
@@ -142,5 +155,27 @@ impl SingleLeader {
         self.set_resend_timer(replica, out);
         replica.admit_if_caught_up(from, out);
         self.respond_to_acked(replica, out);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse_steps;
+    use crate::world::{Setup, run};
+
+    /// Returns what c1 reads at r1 after the leader crashed, 5 ms after acknowledging a write.
+    fn read_after_crash(batch_delay: Tick) -> String {
+        let (steps, _) = parse_steps("0 write c0 r0 x=1;7 crash r0;60 read c1 r1 x");
+        let setup = Setup { n_clients: 2, steps, ..Setup::default() };
+        let result = run(&SingleLeader { batch_delay, ..SingleLeader::new(3) }, &setup);
+        assert!(result.trace.operations[0].outcome.is_done());
+        result.trace.operations[1].outcome.to_string()
+    }
+
+    #[test]
+    fn a_crash_loses_the_unsent_batch() {
+        assert_eq!(read_after_crash(Tick::ZERO), "1");
+        assert_eq!(read_after_crash(Tick(20_000)), "nothing");
     }
 }

@@ -10,7 +10,7 @@ mod sentences;
 use faultline_model::explain::{Anomaly, RunFacts};
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId, ShortStr};
-use faultline_model::protocols::leaderless::{Message, WithOptions};
+use faultline_model::protocols::leaderless::{Message, Leaderless};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
@@ -35,10 +35,10 @@ pub enum Coordinator<'a> {
 
 /// A leaderless trace with what it does not record itself.
 pub struct QuorumTrace<'a> {
-    pub trace: &'a Trace<WithOptions>,
+    pub trace: &'a Trace<Leaderless>,
     pub coordinator: Coordinator<'a>,
     /// The settings, each with the time from which it applies. Not empty.
-    pub phases: &'a [(Tick, &'a WithOptions)],
+    pub phases: &'a [(Tick, &'a Leaderless)],
     pub facts: &'a RunFacts,
 }
 
@@ -117,11 +117,11 @@ impl QuorumTrace<'_> {
         // A change in the instant of a request comes after it.
         let (_, protocol) = self.phases.iter().rfind(|(from, _)| *from < operation.invoked).unwrap_or(&self.phases[0]);
         let is_write = operation.action.is_write();
-        let size = if is_write { protocol.inner.w } else { protocol.inner.r };
+        let size = if is_write { protocol.w } else { protocol.r };
         // Votes or listed sets. Without them, any `size` replicas are a quorum.
         let custom_quorum =
-            protocol.options.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
-        let is_coordinated_by_server = protocol.options.first_client.is_none_or(|first| operation.replica < first);
+            protocol.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
+        let is_coordinated_by_server = protocol.first_client.is_none_or(|first| operation.replica < first);
 
         let n_needed = match custom_quorum {
             Some(custom_quorum) => {
@@ -151,7 +151,7 @@ impl QuorumTrace<'_> {
             size: has_size.then_some(size),
             votes,
             replies,
-            n: protocol.inner.n,
+            n: protocol.n,
             is_refused: anomaly.is_some_and(|anomaly| anomaly.is_refused),
             is_outdated: anomaly.is_some_and(|anomaly| anomaly.witness.is_some()),
             follows_failed_write: self.follows_failed_write(operation),

@@ -38,7 +38,6 @@ fn story_step(step: &StoryStep, query: &str) -> Exercise {
         caption: prose(&step.caption),
         table: step.table.clone(),
         opened_by: step.opened_by.clone(),
-        former_query: one_line(&step.former_scenario),
         ..Exercise::default()
     }
 }

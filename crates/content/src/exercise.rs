@@ -49,8 +49,6 @@ pub struct Exercise {
     pub table: Vec<Vec<String>>,
     /// The fault or repair that opens this story step from the one before, if its run does not continue that one's.
     pub opened_by: String,
-    /// The query that earlier links have for the story step with this number, or empty.
-    pub former_query: String,
 }
 
 /// What a story step shows after one of its answers.

@@ -129,7 +129,7 @@ pub struct StoryStep {
     /// the one before needs none.
     #[serde(default, skip_serializing_if = "is_default")]
     pub opened_by: String,
-    /// The scenario that earlier links have for the step with this number. Such a link opens the step as it is now.
+    /// Has no effect. A lecturer's saved story may have this key, which then counts in the hashes behind its ids.
     #[serde(default, skip_serializing_if = "is_default")]
     pub former_scenario: String,
     /// In a draft, whether the run has been replaced since the author last checked the text.

@@ -107,10 +107,7 @@ fn the_number_of_copies_is_that_of_the_run_for_every_set_of_crashes() {
             let replicas = run_until(&protocol, &setup, answered).replicas;
             let n_holders = replicas.iter().filter(|(replica, _)| has(replica, write)).count() as u8;
             let n_in_sync = 6 - crashed.count_ones() as u8;
-            assert_eq!(
-                protocol.in_sync.unwrap().n_copies(n_in_sync),
-                write.outcome.is_done().then_some(n_holders)
-            );
+            assert_eq!(protocol.in_sync.unwrap().n_copies(n_in_sync), write.outcome.is_done().then_some(n_holders));
         }
     }
 }

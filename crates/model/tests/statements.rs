@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use expect_test::{Expect, expect};
 use faultline_model::replication_log::{
-    Applied, LINES_MAX, LogKind, ReplayOutcome, Replication, Row, STORAGE_VERSION, Script, Setting,
-    Substitutes, Table, parse_script, replicate, time_of_day,
+    Applied, LINES_MAX, LogKind, ReplayOutcome, Replication, Row, STORAGE_VERSION, Script, Setting, Substitutes, Table,
+    parse_script, replicate, time_of_day,
 };
 use proptest::prelude::*;
 

@@ -342,11 +342,6 @@ impl<C: Config> PageState<C> {
             },
         };
 
-        // This scene's address would be read as an old link to the step, so a reload would lose the edit.
-        if matches!(mode, Mode::Story { step, phase: Phase::TakenOver, .. } if scene::is_former(scene, step)) {
-            return None;
-        }
-
         // Conditions are judged afresh, whereas what has happened in a live run stays true.
         let is_counted = mode.goal().is_some_and(|goal| goal.requirements().is_empty());
         if let Some(Phase::Attempt { is_reached, .. }) = mode.phase_mut() {

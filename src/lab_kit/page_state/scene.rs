@@ -43,11 +43,6 @@ pub fn is_same<C: Config>(one: &C, other: &C) -> bool {
     differs_only_in(one, other, "")
 }
 
-/// Returns whether this is the scene that earlier links have for a story step.
-pub fn is_former<C: Config>(scene: &C, step: &Exercise) -> bool {
-    !step.former_query.is_empty() && is_same(scene, &parse(&step.former_query))
-}
-
 /// Returns whether `config` is the live run `whole`, stopped earlier.
 pub fn is_prefix_of<C: Config>(config: &C, whole: &C) -> bool {
     live_until(config).is_some_and(|until| Some(until) <= live_until(whole))

@@ -394,9 +394,8 @@ fn in_scene<C: Config>(own: Screen<C>, given: Option<C>, story: &[Exercise]) -> 
         return Screen { scene, ..own };
     }
 
-    let is_old_link = matches!(own.mode, Mode::Story { step, .. } if scene::is_former(&scene, step));
-    let was_copied_while_playing = || scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene);
-    if is_old_link || was_copied_while_playing() {
+    let was_copied_while_playing = scene.fingerprint().is_some() && scene::is_prefix_of(&scene, &own.scene);
+    if was_copied_while_playing {
         return own;
     }
 

@@ -101,13 +101,7 @@ pub fn operations_of(trace: &dyn Any) -> &[Operation] {
     fn of<P: Protocol + 'static>(trace: &dyn Any) -> Option<&[Operation]> {
         Some(&trace.downcast_ref::<Trace<P>>()?.operations)
     }
-    let protocols = [
-        of::<Leaderless>,
-        of::<CasPaxos>,
-        of::<SingleLeader>,
-        of::<MultiLeader>,
-        of::<Raft>,
-    ];
+    let protocols = [of::<Leaderless>, of::<CasPaxos>, of::<SingleLeader>, of::<MultiLeader>, of::<Raft>];
     protocols.iter().find_map(|of| of(trace)).unwrap_or_default()
 }
 

@@ -3,9 +3,7 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::raft::{
-    InitialLogs, ParseLogsError, Raft, SafetyRule, SafetyRules, trials,
-};
+use faultline_model::protocols::raft::{InitialLogs, ParseLogsError, Raft, SafetyRule, SafetyRules, trials};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 

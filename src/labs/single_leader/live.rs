@@ -10,9 +10,7 @@ use std::rc::Rc;
 use faultline_model::closed_loop::{Phase, RequestTarget, Round, play};
 use faultline_model::explain::{Elections, RunFacts};
 use faultline_model::history::Value;
-use faultline_model::protocols::single_leader::{
-    InSyncHistory, Message, ProducerAcks, Reads, Replica, SingleLeader,
-};
+use faultline_model::protocols::single_leader::{InSyncHistory, Message, ProducerAcks, Reads, Replica, SingleLeader};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;
@@ -52,8 +50,7 @@ impl LiveRun for LeaderConfig {
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         let config = &phases[0].1;
-        let phases: Vec<Phase<SingleLeader>> =
-            phases.iter().map(|(from, config)| config.phase(*from)).collect();
+        let phases: Vec<Phase<SingleLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
 
         let mut servers = ServerRecorder::new(config.followers + 1);
         let mut elections = Elections::default();

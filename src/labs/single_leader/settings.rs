@@ -3,9 +3,7 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::single_leader::{
-    Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader,
-};
+use faultline_model::protocols::single_leader::{Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
@@ -289,11 +287,7 @@ impl Config for LeaderConfig {
         row(
             "visible",
             strings::VISIBILITY_LABEL,
-            &ChoiceSetting {
-                lens: lens!(hides_unacknowledged),
-                choices: VISIBILITY,
-                name: strings::visibility,
-            },
+            &ChoiceSetting { lens: lens!(hides_unacknowledged), choices: VISIBILITY, name: strings::visibility },
         )
         .advanced("reading"),
         row(

@@ -11,8 +11,8 @@ use faultline_model::retry_storm::{
 use faultline_model::tick::Tick;
 
 use super::picture::view_model::{BreakerView, ServerState, Snapshot, UserResult, sum_last_second};
-use super::run::{Run, predicted_recovery};
 use super::run::mitigations::TrialResult;
+use super::run::{Run, predicted_recovery};
 use super::settings::BreakerChoice;
 use crate::lab_kit::goals::ConditionText;
 use crate::lab_kit::settings::service_inputs::{DerivedMetrics, headroom};

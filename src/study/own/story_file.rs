@@ -245,6 +245,13 @@ mod tests {
     }
 
     #[test]
+    fn a_step_keeps_a_former_scenario() {
+        let text = "[[stories]]\nlab = \"quorum\"\n[[stories.steps]]\nsay = \"Look.\"\nformer_scenario = \"n=5\"\n";
+        let story = parse(text, "").expect("a valid file");
+        assert!(story.to_text().contains("former_scenario = \"n=5\""));
+    }
+
+    #[test]
     fn a_file_may_have_a_byte_order_mark_and_windows_line_ends() {
         let story = parse("\u{feff}[[stories]]\r\nlab = \"cap\"\r\ntitle = \"Week 7\"\r\n", "");
         assert_eq!(story.map(|story| story.title), Ok("Week 7".to_owned()));

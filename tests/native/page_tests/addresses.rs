@@ -208,9 +208,3 @@ fn a_predictions_address_does_not_hint_at_its_answer() {
     expect_test::expect!["challenge=q-dzbhb8d"].assert_eq(&by_id.mode_query());
     assert!(open(&by_id.to_query()).screen() == by_id.screen());
 }
-
-#[test]
-fn an_edit_that_builds_a_steps_former_scene_survives_a_reload() {
-    let edited = set(&open::<faultline::labs::saved::Spec>("step=4&pages=4"), "pages", "3");
-    assert!(open(&edited.to_query()).screen() == edited.screen(), "{}", edited.to_query());
-}

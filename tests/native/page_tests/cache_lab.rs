@@ -88,17 +88,3 @@ fn a_full_run_says_how_to_go_on() {
     assert!(press_picture(&full, get(MOON)).screen() == full.screen());
     assert!(Page::new(&full).text_of(&["stage-caption"]).contains("limit of 100 steps. Press Undo or Start again."));
 }
-
-#[test]
-fn links_to_the_steps_of_the_former_story_open_the_step_with_that_number() {
-    let story = &content::exercises("cache").story;
-    for (number, scene) in [
-        (1, "room=2000&traffic=1040&at=29s"),
-        (3, "room=2000&traffic=1040&at=32s"),
-        (5, "room=2000&traffic=1040&queue=on"),
-        (6, "show=rules&rule=sieve&traffic=1040"),
-    ] {
-        let opened = open::<Spec>(&format!("step={number}&{}", encode_query(scene)));
-        assert_eq!(opened.mode().shown(), Some(&story[number - 1]));
-    }
-}

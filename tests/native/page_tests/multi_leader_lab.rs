@@ -71,14 +71,6 @@ fn the_picture_answers_both_questions_but_not_before_the_student() {
 }
 
 #[test]
-fn links_to_the_former_story_open_the_step_with_their_number() {
-    for (number, step) in (1..=4).zip(&content::exercises(Spec::LAB).story) {
-        let former = open::<Spec>(&format!("step={number}&{}", encode_query(&step.former_query)));
-        assert!(!step.former_query.is_empty() && former.screen() == open(&format!("step={number}")).screen());
-    }
-}
-
-#[test]
 fn presses_reach_the_goals_about_the_cart() {
     let is_reached = |state: &PageState<Spec>| Page::new(state).has_class("takeaway");
     let partitioned = pressed(&open("challenge=cart-lost-write"), &CONFLICT);

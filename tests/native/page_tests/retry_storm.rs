@@ -73,10 +73,3 @@ fn a_full_list_of_presses_takes_no_more_and_says_so() {
     assert!(full.warnings.is_empty() && press_part(&full, Press::Stall).screen() == full.screen());
     check(&full, &[("stage-caption", "Undo one, or start again")]);
 }
-
-#[test]
-fn links_to_the_former_story_open_the_step_with_that_number() {
-    for link in ["step=1&run=60s&at=18s", "step=4&run=60s", "step=6&pause=jitter&budget=10&queue=100&run=60s"] {
-        assert!(at(link).screen() == at(&link[..6]).screen(), "{link}");
-    }
-}

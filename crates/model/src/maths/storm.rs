@@ -132,7 +132,9 @@ mod tests {
 
     const N_RUNS: u64 = 20;
     /// Long enough for every run that recovers at all.
-    fn long() -> Settings { Settings { end: Tick(320_000_000), ..Settings::DEFAULT } }
+    fn long() -> Settings {
+        Settings { end: Tick(320_000_000), ..Settings::DEFAULT }
+    }
 
     /// Returns the recovery times in seconds of `n_runs` seeds, omitting runs that do not recover.
     fn recovery_times(settings: &Settings, n_runs: u64) -> Vec<f64> {

@@ -73,7 +73,12 @@ struct OpenTransaction {
 pub(super) fn execute(script: &Script, setting: &Setting) -> Execution {
     let Setting { seed, lag_ms, n_older_rows, .. } = *setting;
     let mut leader = Leader {
-        execution: Execution { lag_ms, n_older_rows, table: Table::with_older_rows(n_older_rows), ..Execution::default() },
+        execution: Execution {
+            lag_ms,
+            n_older_rows,
+            table: Table::with_older_rows(n_older_rows),
+            ..Execution::default()
+        },
         executor: Executor::new(stream(seed, "statements", "r0")),
         open: Vec::new(),
     };

@@ -8,8 +8,8 @@ use rand_xoshiro::rand_core::Rng;
 
 use super::breaker::{CircuitBreaker, State};
 use super::{
-    BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, Outage, QueueDiscipline, Record, RetryBackoff,
-    SLOT, ServiceOutcome, Settings, Slot,
+    BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, Outage, QueueDiscipline, Record, RetryBackoff, SLOT,
+    ServiceOutcome, Settings, Slot,
 };
 use crate::job::Job;
 use crate::maths::latency::{Latency, Leg};

@@ -1,7 +1,7 @@
 //! How replicas catch up, in a live or a finite run: who holds which hints, and when a missed write is sent again.
 
 use faultline_model::ids::Endpoint;
-use faultline_model::protocols::leaderless::{Message, Replica, Leaderless};
+use faultline_model::protocols::leaderless::{Leaderless, Message, Replica};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, Payload, Trace};
 

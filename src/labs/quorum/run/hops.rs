@@ -2,7 +2,7 @@
 
 use faultline_model::history::Value;
 use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocols::leaderless::{Message, Version, Leaderless};
+use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::closed_loop::play_timed;
 use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::protocols::leaderless::{Version, Leaderless};
+use faultline_model::protocols::leaderless::{Leaderless, Version};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 use faultline_model::trace::Trace;

@@ -2,7 +2,7 @@
 
 use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing};
 use faultline_model::maths::latency::Latency;
-use faultline_model::protocols::leaderless::{Conflicts, Repair, Leaderless};
+use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
 use faultline_model::tick::Tick;
 use faultline_model::world::Setup;
 

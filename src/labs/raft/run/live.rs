@@ -40,8 +40,7 @@ impl LiveRun for RaftConfig {
         let config = &phases[0].1;
         let phase = |from, current: &Self, pause| {
             // The size of the cluster cannot change during a run.
-            let protocol =
-                Raft { n: config.servers, initial_logs: config.logs.clone(), ..current.protocol() };
+            let protocol = Raft { n: config.servers, initial_logs: config.logs.clone(), ..current.protocol() };
             Phase { from, protocol, round: workload(config, pause) }
         };
         let first = config.logs.as_ref().map(|_| phase(Tick::ZERO, config, FIRST_PAUSE));

@@ -20,8 +20,7 @@ const ALL_RULES: &str = "Raft’s guarantees hold only with all of its safety ru
 
 impl Explained for RaftConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
-        live_facts(self)
-            .unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol(), &self.setup()))])
+        live_facts(self).unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol(), &self.setup()))])
     }
 
     fn milestones(model: &LiveViewModel) -> Vec<Milestone> {

@@ -99,8 +99,7 @@ impl Job for TrialsJob {
 
     fn advance(&mut self, units: u32) -> Option<Vec<TrialResult>> {
         let settings = self.settings();
-        let outcome =
-            self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
+        let outcome = self.run.get_or_insert_with(|| ServiceJob::new(&settings)).advance(units)?;
         self.run = None;
         self.n_done += 1;
         match outcome.goodput_recovery(&settings) {

@@ -104,13 +104,7 @@ pub struct StormConfig {
 
 impl Default for StormConfig {
     fn default() -> Self {
-        StormConfig {
-            run: Settings::DEFAULT,
-            presses: Vec::new(),
-            service_time: None,
-            at: None,
-            trace: None,
-        }
+        StormConfig { run: Settings::DEFAULT, presses: Vec::new(), service_time: None, at: None, trace: None }
     }
 }
 

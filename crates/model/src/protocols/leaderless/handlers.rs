@@ -8,7 +8,12 @@ use crate::version::COUNTED_MAX;
 
 impl Leaderless {
     /// Merges `new` into `versions`, and returns whether they changed.
-    pub(super) fn merge(&self, versions: &mut Versions, new: &[Version], on_drop: &mut dyn FnMut(&Version, &Version)) -> bool {
+    pub(super) fn merge(
+        &self,
+        versions: &mut Versions,
+        new: &[Version],
+        on_drop: &mut dyn FnMut(&Version, &Version),
+    ) -> bool {
         if self.respects_causality && self.conflicts == Conflicts::LastWriteWins {
             return versions::absorb_causally(versions, new, self.conflicts, on_drop);
         }
@@ -66,7 +71,13 @@ impl Leaderless {
         client.and_then(|client| (COUNTED_MAX as u8 - 1).checked_sub(client)).unwrap_or(coordinator)
     }
 
-    pub(super) fn handle_message(&self, replica: &mut Replica, from: u8, message: &Message, out: &mut Outbox<Leaderless>) {
+    pub(super) fn handle_message(
+        &self,
+        replica: &mut Replica,
+        from: u8,
+        message: &Message,
+        out: &mut Outbox<Leaderless>,
+    ) {
         match message {
             Message::Store { task, key, versions } => {
                 replica.absorb(*key, versions, self, out);
@@ -140,7 +151,8 @@ mod tests {
 
     #[test]
     fn replicas_that_respect_causality_converge_whatever_their_clocks() {
-        let cluster = Leaderless { anti_entropy: Some(Tick(10_000)), respects_causality: true, ..Leaderless::new(3, 1, 1) };
+        let cluster =
+            Leaderless { anti_entropy: Some(Tick(10_000)), respects_causality: true, ..Leaderless::new(3, 1, 1) };
         for seed in 0..200 {
             let mut rng = prng::stream(seed, "causal", "steps");
             let mut steps = String::from("0 skew r0 90;0 skew r1 45;0 partition r0 | r1 | r2;80 heal");

@@ -29,8 +29,8 @@ mod log;
 mod message;
 mod replicate;
 pub mod rules;
-pub mod trials;
 mod start;
+pub mod trials;
 
 pub use initial_logs::{EntryOutlook, ImpossibleLogs, InitialLogs, ParseLogsError};
 pub use log::{Entry, LogPosition};

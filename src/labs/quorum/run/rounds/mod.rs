@@ -10,7 +10,7 @@ mod sentences;
 use faultline_model::explain::{Anomaly, RunFacts};
 use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId, ShortStr};
-use faultline_model::protocols::leaderless::{Message, Leaderless};
+use faultline_model::protocols::leaderless::{Leaderless, Message};
 use faultline_model::quorum_system::members;
 use faultline_model::tick::Tick;
 use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
@@ -119,8 +119,7 @@ impl QuorumTrace<'_> {
         let is_write = operation.action.is_write();
         let size = if is_write { protocol.w } else { protocol.r };
         // Votes or listed sets. Without them, any `size` replicas are a quorum.
-        let custom_quorum =
-            protocol.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
+        let custom_quorum = protocol.quorums.as_ref().map(|both| if is_write { &both.write } else { &both.read });
         let is_coordinated_by_server = protocol.first_client.is_none_or(|first| operation.replica < first);
 
         let n_needed = match custom_quorum {

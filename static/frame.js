@@ -271,7 +271,7 @@
   async function knobs() {
     const lines = await wordsOf(`lab-${lab}.txt`);
     const of = (kind) => lines.filter((line) => line[0] === kind).map(([, name, label]) => [name, label]);
-    return { keys: new Map(of("key")), parts: new Map([...of("part"), ...of("retired")].map(([name]) => [name, `.${name}`])) };
+    return { keys: new Map(of("key")), parts: new Map(of("part").map(([name]) => [name, `.${name}`])) };
   }
 
   /** The lab's presets, as name and label. */

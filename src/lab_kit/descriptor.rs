@@ -27,8 +27,6 @@ pub type Numbers = Vec<(String, f64)>;
 pub trait LabSpec: Config {
     /// The elements that an embed can hide, as CSS class and label.
     const HIDEABLE: &'static [EmbedOption];
-    /// Former sections. Embeds may still name them in `hide=`, but Share no longer offers them.
-    const RETIRED: &'static [EmbedOption] = &[];
     /// The lab's clips, in the chunk `<lab>_static`. Without them, cards show [`Self::picture`].
     const CLIP: Option<&'static LazyClip> = None;
 

@@ -82,8 +82,6 @@ pub struct EmbedOptions {
     pub lockable: &'static [EmbedOption],
     /// See [`LabDescriptor::hideable`].
     pub hideable: &'static [EmbedOption],
-    /// See [`LabSpec::RETIRED`].
-    pub retired: &'static [EmbedOption],
 }
 
 /// A chunk being loaded.
@@ -110,7 +108,6 @@ macro_rules! labs {
                 lab: stringify!($lab),
                 lockable: $static_chunk::LOCKABLE,
                 hideable: $lab::Spec::HIDEABLE,
-                retired: $lab::Spec::RETIRED,
             }
         ),*];
         /// Each lab's static view for other pages, such as lessons. Each is a chunk of its own.
@@ -164,12 +161,11 @@ impl EmbedOptions {
         let line = |kind: &str, (name, label): &(&str, &str)| format!("{kind}\t{name}\t{label}\n");
         let keys = self.lockable.iter().map(|key| line("key", key));
         let parts = self.hideable.iter().map(|part| line("part", part));
-        let retired = self.retired.iter().map(|part| line("retired", part));
         let exercises = content::exercises(self.lab);
         let presets = exercises.predictions().map(|preset| line("preset", &(&preset.id, &preset.title)));
         let examples = descriptor(self.lab).into_iter().flat_map(|lab| (lab.goal_vocabulary)().examples());
         let conditions = examples.map(|example| line("condition", &(&example.name, &example.value)));
-        keys.chain(parts).chain(retired).chain(presets).chain(conditions).collect()
+        keys.chain(parts).chain(presets).chain(conditions).collect()
     }
 }
 

@@ -8,7 +8,7 @@ use faultline::labs::{EMBED_OPTIONS, EmbedOption};
 fn option_names_are_url_safe_and_labels_are_unique() {
     for options in EMBED_OPTIONS {
         check_names(options.lab, options.lockable);
-        check_names(options.lab, &[options.hideable, options.retired].concat());
+        check_names(options.lab, options.hideable);
     }
 }
 

@@ -48,7 +48,6 @@ impl LabSpec for AlarmConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const RETIRED: &'static [EmbedOption] = &[("slow", "What a latency alert would see")];
 
     fn goal_vocabulary() -> Vocabulary {
         challenge::measures().vocabulary

@@ -38,11 +38,11 @@ impl LabSpec for CommitConfig {
         ("beside", strings::CONTROLS),
         ("happened", strings::EVENT_LOG),
         ("rules", strings::RULES),
+        ("chances", strings::BLOCKING),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const RETIRED: &'static [EmbedOption] = &[("chances", strings::BLOCKING)];
 
     fn goal_vocabulary() -> Vocabulary {
         challenge::measures().vocabulary

@@ -53,7 +53,6 @@ impl LabSpec for FamiliesConfig {
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const RETIRED: &'static [EmbedOption] = &[("why", strings::REASONS)];
     const CLIP: Option<&'static LazyClip> = Some(&picture::static_view::CLIP);
 
     fn goal_vocabulary() -> Vocabulary {

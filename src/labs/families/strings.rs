@@ -44,7 +44,6 @@ pub const WRITE_QUORUM: &str = "Leaderless: write quorum (W)";
 pub const CONFLICTS: &str = "Conflict resolution";
 pub const CLIENTS: &str = "Clients of the live run";
 
-pub const REASONS: &str = "Why replicate at all?";
 pub const THROUGHPUT: &str = "More replicas, more reads";
 pub const WRITES: &str = "Writes among all operations, in percent";
 pub const LAB_LINKS: &str = "A closer look";

@@ -34,7 +34,6 @@ pub type Spec = FlipsConfig;
 impl LabSpec for FlipsConfig {
     const HIDEABLE: &'static [EmbedOption] =
         &[("beside", strings::CONTROLS), ("ways", strings::PATTERNS), labs::PREDICTIONS, labs::CHALLENGES, labs::SHARE];
-    const RETIRED: &'static [EmbedOption] = &[("long", strings::LONG)];
 
     fn goal_vocabulary() -> Vocabulary {
         challenge::measures().vocabulary

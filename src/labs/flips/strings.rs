@@ -33,7 +33,6 @@ pub const PATTERNS: &str = "All errors with this many flips";
 pub const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check bits, and no erasures. A range \
     is the 95 % confidence interval of 10,000 random patterns; all other figures are exact.";
 pub const PATTERNS_HEAD: [&str; 5] = ["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"];
-pub const LONG: &str = "Long messages";
 
 pub const MESSAGE_LABEL: &str = "Message";
 pub const MESSAGE_HINT: &str = "Up to 8 ASCII characters, padded with spaces.";

@@ -38,11 +38,11 @@ impl LabSpec for OnceConfig {
         ("beside", strings::CONTROLS),
         ("happened", strings::EVENT_LOG),
         ("orders", strings::ORDERS),
+        ("chances", strings::REDELIVERY),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const RETIRED: &'static [EmbedOption] = &[("chances", strings::REDELIVERY)];
 
     fn goal_vocabulary() -> Vocabulary {
         challenge::measures().vocabulary

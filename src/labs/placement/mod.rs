@@ -34,11 +34,12 @@ impl LabSpec for PlacementConfig {
         ("hot-keys", strings::HOT),
         ("own-keys", strings::IMPORT),
         ("more", strings::MORE),
+        ("sizing", strings::SIZING),
+        ("routing", strings::routing::TITLE),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const RETIRED: &'static [EmbedOption] = &[("sizing", strings::SIZING), ("routing", strings::routing::TITLE)];
 
     fn goal_vocabulary() -> Vocabulary {
         run::challenge::measures().vocabulary

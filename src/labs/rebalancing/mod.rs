@@ -47,11 +47,11 @@ impl LabSpec for RebalancingConfig {
         ("tokens", strings::TOKENS),
         ("moved-curve", strings::MOVED_CURVE),
         ("even-curve", strings::EVEN_CURVE),
+        ("overload", strings::overload::TITLE),
         labs::PREDICTIONS,
         labs::CHALLENGES,
         labs::SHARE,
     ];
-    const RETIRED: &'static [EmbedOption] = &[("overload", strings::overload::TITLE)];
 
     fn goal_vocabulary() -> Vocabulary {
         run::challenge::measures().vocabulary

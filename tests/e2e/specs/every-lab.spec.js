@@ -283,7 +283,16 @@ async function checkEmbed(lab) {
   if (await block.count()) await block.click();
   const parts = knobsOf(id, "part").map(([, name]) => name);
   expect(parts.length).toBeGreaterThan(3);
-  for (const name of parts.filter((name) => !["predictions", "challenges"].includes(name))) await expect(lab.embed.part(name), name).toBeAttached();
+  const { linkOnlyParts } = labChecks(id);
+  const elsewhere = ["predictions", "challenges", ...Object.keys(linkOnlyParts)];
+  for (const name of parts.filter((name) => !elsewhere.includes(name))) await expect(lab.embed.part(name), name).toBeAttached();
+
+  for (const [name, query] of Object.entries(linkOnlyParts)) {
+    await lab.open(`embed=1&${query}`);
+    await lab.waitUntilLoaded();
+    await lab.tabs.renderAll();
+    await expect(lab.embed.part(name), name).toBeAttached();
+  }
 
   if (inline.length === 0) return;
   await lab.open(`embed=1&lock=${inline}&${labChecks(id).inlineSettings}`);

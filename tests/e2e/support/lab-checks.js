@@ -14,6 +14,8 @@ const DEFAULTS = {
   otherStates: [],
   /** Lockable settings that have no form control in the default state. */
   withoutControl: [],
+  /** The sections that only a link reveals: each one's `hide=` name, with such a query. */
+  linkOnlyParts: {},
   /** Settings that are edited inside a sentence, as a query that shows the sentence. */
   inlineSettings: "",
 };

@@ -234,8 +234,7 @@ impl EmbedConfig {
     fn take_lab_options(&mut self, lab: &Lab, params: &mut QueryParams) {
         self.goal = params.take_text("aim").unwrap_or_default();
         self.locked = take_names(params, "locked", self.lockable());
-        let retired = labs::embed_options(lab.id).map_or(&[][..], |options| options.retired);
-        self.hidden = take_names(params, "hidden", &[&self.hideable(), retired].concat());
+        self.hidden = take_names(params, "hidden", &self.hideable());
 
         if let EmbedContent::Lab { preset, scenario, .. } = &mut self.content {
             let keys: Vec<&str> = lab_keys(lab.id).collect();

@@ -4,9 +4,6 @@ use super::values::{self, Bound, one_of, setting_value, whole};
 use super::{Condition, ConditionText, Measure, Vocabulary};
 use crate::lab_kit::settings::setting::Config;
 
-/// The words with which released goals say that a statement must hold.
-const AFFIRMATIVES: [&str; 5] = ["yes", "on", "kept", "true", "1"];
-
 /// The conditions that goals can set on a configuration `C` and its run `R`. Evaluating one gives an `O`.
 ///
 /// Each method adds a row of one kind, from its name, an example value, and a function that measures and words it.
@@ -111,6 +108,5 @@ impl<C: Config, R: ?Sized + 'static> Table<C, R> {
 }
 
 fn check_flag(text: &str, word: &str) -> Result<(), String> {
-    let is_synonym = AFFIRMATIVES.contains(&word) && AFFIRMATIVES.contains(&text);
-    if text == word || is_synonym { Ok(()) } else { Err(format!("expected `{word}`")) }
+    if text == word { Ok(()) } else { Err(format!("expected `{word}`")) }
 }

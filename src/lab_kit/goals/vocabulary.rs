@@ -22,7 +22,7 @@ pub struct Measure {
 type CheckFn = dyn Fn(&str) -> Result<(), String>;
 
 impl Measure {
-    /// Leaves the row out of the manual and the warnings. It is there only so that released goals keep working.
+    /// Leaves the row out of the manual and the warnings.
     pub fn unlisted(&mut self) {
         self.is_listed = false;
     }
@@ -68,8 +68,6 @@ pub enum GoalError {
 #[derive(Default)]
 pub struct Vocabulary {
     measures: Vec<Measure>,
-    /// Whether any name may also end in `_ms`, and have either bound or none. Only released goals need this.
-    pub has_loose_names: bool,
 }
 
 /// The row that a condition's name refers to.
@@ -149,26 +147,7 @@ impl Vocabulary {
     }
 
     pub(super) fn find(&self, name: &str) -> Option<Found> {
-        if self.has_loose_names {
-            return self.find_loosely(name);
-        }
-
         let index = self.measures.iter().position(|measure| measure.spellings().iter().any(|it| it == name))?;
         Some(Found { index, is_max: name.ends_with("_max") })
     }
-
-    fn find_loosely(&self, name: &str) -> Option<Found> {
-        let name = name.strip_suffix("_ms").unwrap_or(name);
-        let wanted = name.strip_suffix("_max").or(name.strip_suffix("_min")).unwrap_or(name);
-        let index = self.measures.iter().position(|measure| stem(&measure.name) == wanted)?;
-
-        // A row with one bound keeps it, whichever the name has.
-        let is_max = name.ends_with("_max") || self.measures[index].name.ends_with("_max");
-        Some(Found { index, is_max })
-    }
-}
-
-/// Returns a measure's name without its bound.
-fn stem(name: &str) -> &str {
-    ["_min", "_max", EITHER_BOUND].iter().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name)
 }

@@ -15,8 +15,6 @@ use crate::ui::format::duration_against;
 /// Returns the lab's table of goal measures.
 pub fn measures() -> Table<CapConfig, AllRuns> {
     let mut table = Table::<CapConfig, AllRuns>::default();
-    // Released goals have names such as `cp_slowest` and `cp_slowest_max_ms`.
-    table.vocabulary.has_loose_names = true;
 
     table.count("nodes_*", "3", strings::NODES, |config, _| config.nodes.into());
     table.count("operations_*", "6", strings::GOAL_OPERATIONS, |_, runs| runs.ap.stats.operations().len());
@@ -115,8 +113,8 @@ mod tests {
                 ("ap_refused_max", "0", true),
                 ("cp_answered_min", "71", true),
                 ("cp_answered_min", "72", false),
-                ("cp_slowest_max_ms", "22", true),
-                ("cp_slowest_max_ms", "21.9", false),
+                ("cp_slowest_max", "22", true),
+                ("cp_slowest_max", "21.9", false),
                 ("ap_conflicts_min", "1", true),
                 ("ap_lost_max", "0", false),
                 ("ap_stale_max", "1", true),
@@ -159,16 +157,11 @@ mod tests {
     }
 
     #[test]
-    fn released_spellings_keep_their_bounds() {
-        check("", &[("nodes", "2", true), ("nodes", "4", false), ("nodes_max_ms", "4", true)]);
-        check("", &[("cp_slowest", "23", true), ("cp_slowest_min", "23", true), ("cp_slowest_ms", "21.9", false)]);
-    }
-
-    #[test]
     fn unknown_conditions_and_invalid_numbers_are_errors() {
         let vocabulary = measures().vocabulary;
         assert_eq!(vocabulary.check("luck_min", "1"), Err(GoalError::UnknownName));
+        assert_eq!(vocabulary.check("nodes", "2"), Err(GoalError::UnknownName));
         assert!(matches!(vocabulary.check("nodes_max", "many"), Err(GoalError::BadValue { .. })));
-        assert!(matches!(vocabulary.check("cp_slowest_max_ms", "soon"), Err(GoalError::BadValue { .. })));
+        assert!(matches!(vocabulary.check("cp_slowest_max", "soon"), Err(GoalError::BadValue { .. })));
     }
 }

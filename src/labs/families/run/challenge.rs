@@ -38,9 +38,6 @@ pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
 
     table.parsed("writes_min", "2", whole, |_, run, min| enough_requests(run, RequestKind::Write, min));
     table.parsed("reads_min", "1", whole, |_, run, min| enough_requests(run, RequestKind::Read, min));
-    // These were released as lower bounds, despite their names.
-    table.parsed("writes_max", "2", whole, |_, run, min| enough_requests(run, RequestKind::Write, min)).unlisted();
-    table.parsed("reads_max", "1", whole, |_, run, min| enough_requests(run, RequestKind::Read, min)).unlisted();
 
     for (side, family) in FAMILIES.into_iter().enumerate() {
         for (name, measure) in COUNTED {

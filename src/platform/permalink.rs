@@ -2,7 +2,6 @@
 //!
 //! ```text
 //! trace=1.9pf9z79        model version 1, trace fingerprint 9pf9z79
-//! trace=9pf9z79          the same, in the older format without a version
 //! ```
 //!
 //! Version and fingerprint share one value, so that an edit drops both together and no second query key is reserved. A
@@ -12,12 +11,11 @@ use faultline_model::{CHANGES, VERSION};
 
 use crate::platform::query::truncate_to;
 
-/// The model version of fingerprints without a version prefix.
-const UNVERSIONED: u32 = 1;
 /// The most characters of a URL's fingerprint that a warning quotes. A real one has seven.
 const QUOTED_CHARS_MAX: usize = 16;
 
 pub const MISMATCH_TITLE: &str = "This link showed another run";
+const UNCHECKED_TITLE: &str = "This link may have shown another run";
 
 /// Returns the value of `trace=`: the fingerprint prefixed with the model version.
 pub fn versioned_fingerprint(fingerprint: &str) -> String {
@@ -35,7 +33,12 @@ fn mismatch_warning_for(
     current_version: u32,
     changes: &[(u32, &str)],
 ) -> Option<(&'static str, String)> {
-    let (link_version, expected) = parse_trace(expected);
+    let Some((link_version, expected)) = parse_trace(expected) else {
+        let quoted = truncate_to(expected, QUOTED_CHARS_MAX);
+        let text =
+            format!("Its trace, {quoted}, lacks the model’s version. This run’s trace is {current_version}.{actual}.");
+        return Some((UNCHECKED_TITLE, text));
+    };
     if expected == actual {
         return None;
     }
@@ -52,9 +55,9 @@ fn mismatch_warning_for(
 }
 
 /// Splits a `trace=` value into version and fingerprint.
-fn parse_trace(trace: &str) -> (u32, &str) {
-    let versioned = trace.split_once('.').and_then(|(version, expected)| Some((version.parse().ok()?, expected)));
-    versioned.unwrap_or((UNVERSIONED, trace))
+fn parse_trace(trace: &str) -> Option<(u32, &str)> {
+    let (version, fingerprint) = trace.split_once('.')?;
+    Some((version.parse().ok()?, fingerprint))
 }
 
 #[cfg(test)]
@@ -87,7 +90,7 @@ mod tests {
         "#]],
         );
         check(
-            "vpk012h",
+            "1.vpk012h",
             expect![[r#"
             This link showed another run.
             It was made with version 1 of the model; this page has version 3.
@@ -125,31 +128,31 @@ mod tests {
             Its fingerprint was vpk012h, and here it is 9pf9z79.
         "#]],
         );
+    }
+
+    #[test]
+    fn a_trace_without_a_version_gives_a_warning() {
         check(
-            "elsewhere",
+            "9pf9z79",
             expect![[r#"
-            This link showed another run.
-            It was made with version 1 of the model; this page has version 3.
-            Since version 2 a crash loses more.
-            Since version 3 hints are handed over at once.
-            Its fingerprint was elsewhere, and here it is 9pf9z79.
+            This link may have shown another run.
+            Its trace, 9pf9z79, lacks the model’s version.
+            This run’s trace is 3.9pf9z79.
         "#]],
         );
         check(
             "-1.<b>",
             expect![[r#"
-            This link showed another run.
-            It was made with version 1 of the model; this page has version 3.
-            Since version 2 a crash loses more.
-            Since version 3 hints are handed over at once.
-            Its fingerprint was -1.<b>, and here it is 9pf9z79.
+            This link may have shown another run.
+            Its trace, -1.<b>, lacks the model’s version.
+            This run’s trace is 3.9pf9z79.
         "#]],
         );
     }
 
     #[test]
     fn versioned_fingerprints_round_trip() {
-        assert_eq!(parse_trace(&versioned_fingerprint("9pf9z79")), (VERSION, "9pf9z79"));
+        assert_eq!(parse_trace(&versioned_fingerprint("9pf9z79")), Some((VERSION, "9pf9z79")));
         assert_eq!(mismatch_warning(&versioned_fingerprint("9pf9z79"), "9pf9z79"), None);
     }
 

@@ -21,11 +21,8 @@ pub mod work_backup;
 use yew::prelude::*;
 
 use self::lecture::LecturePicker;
-use self::own_course::selection;
-use crate::platform::navigation::{Link, Location, Site, use_site};
-use crate::platform::query::QueryParams;
+use crate::platform::navigation::{Link, use_site};
 use crate::platform::route::Route;
-use crate::platform::{browser, embed};
 
 #[component]
 pub fn TeachersPage() -> Html {
@@ -33,7 +30,6 @@ pub fn TeachersPage() -> Html {
     let root = site.href(&Route::Home, "");
     // The page is also the background of `embed/`.
     let title = if site.location.route == Route::Teachers { "Teach".to_owned() } else { site.location.route.title() };
-    use_effect_with(site.location.query.clone(), move |query| redirect_card_selection(&site, query));
     html! {
         <div class="page teach">
             <header class="page-intro">
@@ -44,14 +40,6 @@ pub fn TeachersPage() -> Html {
             { tools::tools(&root) }
             { terms(&root) }
         </div>
-    }
-}
-
-/// Forwards released links such as `teachers/?topics=cap` to the export page, without adding a history entry.
-fn redirect_card_selection(site: &Site, query: &str) {
-    if site.location.route == Route::Teachers && !QueryParams::parse(query).take_all(&selection::KEYS).is_empty() {
-        browser::replace_url(&embed::with_options(site.href(&Route::CardExport, query)));
-        site.push.emit(Location { route: Route::CardExport, query: query.to_owned() });
     }
 }
 

@@ -41,7 +41,6 @@ const STORY: Tool = Tool {
     },
 };
 const COURSE: Tool = Tool {
-    // Released links end in `#packages`.
     id: "packages",
     class: "",
     title: "Your course",

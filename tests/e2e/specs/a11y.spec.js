@@ -48,7 +48,7 @@ check("a revealed card", "cards/reliability/?card=reliability-planned-maintenanc
   await page.getByRole("button", { name: "Reveal the answer" }).click();
   await expect(page.getByRole("group", { name: "How well did you know it?" })).toBeVisible();
 });
-check("the lab with a faulty link and a faulty text", "labs/availability/?beta=200&trace=elsewhere", async (page) => {
+check("the lab with a faulty link and a faulty text", "labs/availability/?beta=200&trace=1.elsewhere", async (page) => {
   await lab(page).tabs.open("Settings");
   await lab(page).text.fill("a 99% > & b");
   await expect(page.getByRole("mark")).toHaveText("&");

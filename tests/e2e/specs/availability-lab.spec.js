@@ -463,7 +463,7 @@ test("problems with a link are reported until the diagram changes", async ({ pag
     await expect(lab.linkWarnings).toBeHidden();
   }
 
-  await lab.reopen("d=a 99% | b 99%&trace=elsewhere");
+  await lab.reopen("d=a 99% | b 99%&trace=1.elsewhere");
   await expect(lab.fingerprintWarning).toBeVisible();
   await expect(lab.result).toContainText("99.99 %");
   await lab.tabs.open("Settings");

@@ -43,7 +43,7 @@ test("a lab's state goes by Share into a page of another origin", async ({ page,
 });
 
 test("the plain frame shows the same", async ({ page, host }) => {
-  await open(page, "embed/?lab=quorum&n=5&locked=n&place=moodle");
+  await open(page, "embed/?lab=quorum&n=5&locked=n&platform=moodle");
   const html = await builder(page).text("iframe").textContent();
   await page.goto(await host(`<h1>A course</h1>${html}`));
   const lab = page.frameLocator("iframe");
@@ -67,14 +67,14 @@ test("a released address keeps its prediction, its goal or its card, and records
   await previewReady(page);
   await expect(preview.getByRole("article")).toHaveCount(1);
 
-  await open(page, "embed/?lab=quorum&aim=reads_survive:2,n_max:4&place=elsewhere");
+  await open(page, "embed/?lab=quorum&aim=reads_survive:2,n_max:4&platform=elsewhere");
   await open(page, (await text("link").textContent()).trim());
   await expect(page.getByRole("region", { name: "Goal" }).getByRole("listitem"), "the link keeps the goal").toHaveCount(2);
 });
 
 test("what is copied is in the clipboard", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await open(page, "embed/?lab=cap&place=elsewhere");
+  await open(page, "embed/?lab=cap&platform=elsewhere");
   await page.getByRole("button", { name: "Copy the link as Markdown" }).click();
   await expect(page.locator("[data-announce]").filter({ hasText: "Copied" })).toBeVisible();
   const text = await page.evaluate(() => navigator.clipboard.readText());

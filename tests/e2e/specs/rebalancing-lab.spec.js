@@ -113,7 +113,7 @@ test("the scheme and the link drive the summary, the tables and the charts", asy
     await open(page, link);
     await lab.waitUntilLoaded();
     await expect(lab.fingerprintWarning).toBeHidden();
-    await lab.reopen("n=6&trace=elsewhere");
+    await lab.reopen("n=6&trace=1.elsewhere");
     await expect(lab.fingerprintWarning).toBeVisible();
   });
 });

@@ -115,15 +115,6 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
   expect(new URL(page.url()).search).toMatch(/^\?topics=cap&cards=[a-z0-9-]+&without=[a-z0-9-]+$/);
 });
 
-test("a released link to a selection opens the export page, and Back leaves it", async ({ page }) => {
-  await open(page, "glossary/");
-  await open(page, "teachers/?topics=cap&answers=yes");
-  await expect(page).toHaveURL(/teachers\/cards\/\?topics=cap&answers=yes$/);
-  await expect(page.getByRole("checkbox", { name: "Print the answers" })).toBeChecked();
-  await page.goBack();
-  await expect(page).toHaveURL(/glossary\/$/);
-});
-
 test("the Teach page is short, keeps its anchors, and offers cmi5 only where there is such a package", async ({ page }) => {
   expect(await choosePackage(page, "The whole course", "cmi5 (xAPI)")).toBe("faultline-cmi5.zip");
   await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding");

@@ -59,7 +59,6 @@ pub fn CardList(CardListProps { route, texts }: &CardListProps) -> Html {
     use_effect_with(site.location.query.clone(), |_| {
         close_card_list();
     });
-    use_former_interview_question(&site.location, &site.push_in_page, warnings.is_empty());
     let is_whole_topic_or_deck = list.story.is_none() && !list.is_chosen && !is_all_topics && !embed::is_embedded();
     use_resume(&list, &progress, &site.replace_query, is_whole_topic_or_deck && warnings.is_empty());
 
@@ -128,22 +127,6 @@ fn use_resume(list: &CardSelection, saved: &ProgressHandle, replace_query: &Call
             && round_around(first_new, n_cards).start > 0
         {
             replace_query.emit(list.card_location(first_new).query);
-        }
-    });
-}
-
-/// Opens a question that an earlier release had among the interview questions. It still exists as a card.
-#[hook]
-fn use_former_interview_question(location: &Location, navigate: &Callback<Location>, is_listed: bool) {
-    let may_be_former = location.route == Route::InterviewPrep && !is_listed;
-    let card = if may_be_former { QueryParams::parse(&location.query).take_text("card") } else { None };
-
-    let navigate = navigate.clone();
-    use_effect_with(card, move |card| {
-        if let Some(id) = card
-            && let Some(topic) = content::topic_of_card(id)
-        {
-            navigate.emit(Location { route: Route::TopicCards(topic), query: card_query(id) });
         }
     });
 }

@@ -222,11 +222,6 @@ impl EmbedConfig {
         self.is_motion_off = take_choice(params, "still", false, &[("no", false), ("yes", true)]);
         self.allows_storage = take_choice(params, "kept", false, &[("no", false), ("yes", true)]);
         self.height = params.take("height", self.height, parse_height);
-
-        // Released links say `place`, which is also a setting of one lab.
-        if self.lab().is_none_or(|lab| lab_keys(lab.id).all(|key| key != "place")) {
-            params.rename("place", "platform", |_| true);
-        }
         self.platform = take_choice(params, "platform", HostPlatform::Html, platforms::PLATFORMS);
     }
 
@@ -534,9 +529,8 @@ mod tests {
     }
 
     #[test]
-    fn place_names_the_platform_unless_the_lab_has_that_setting() {
+    fn a_labs_place_is_not_the_platform() {
         let rewritten = |query| EmbedConfig::from_query(query).0.to_query();
-        assert_eq!(rewritten("lab=quorum&place=moodle"), "lab=quorum&platform=moodle");
         assert_eq!(rewritten("lab=store&place=ring&platform=moodle"), "lab=store&place=ring&platform=moodle");
     }
 

@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use clap::{Args, CommandFactory, Parser, Subcommand, value_parser};
+use clap::{Args, Parser, Subcommand, value_parser};
 use faultline::ssg;
 
 /// The challenge of `faultline play`. It lets every client write to any server.
@@ -45,7 +45,6 @@ pub enum Command {
         why: bool,
     },
     /// List the settings that an embed can lock and the elements that it can hide
-    #[command(visible_alias = "knobs")]
     EmbedOptions {
         /// A lab's id, such as `quorum`
         lab: String,
@@ -119,12 +118,7 @@ pub struct ServeArgs {
 ///
 /// # Errors
 /// Returns a usage error, or the text for `--help` or `--version`.
-pub fn parse(mut args: Vec<OsString>) -> Result<Command, clap::Error> {
-    // `faultline help <anything>` has always succeeded, so fall back to the general help.
-    if args.get(1).is_some_and(|arg| arg == "help") {
-        let names_command = args.get(2).is_some_and(|arg| Cli::command().find_subcommand(arg).is_some());
-        args.truncate(if names_command { 3 } else { 2 });
-    }
+pub fn parse(args: Vec<OsString>) -> Result<Command, clap::Error> {
     let cli = Cli::try_parse_from(args)?;
     Ok(cli.command.unwrap_or(Command::Serve(cli.serve)))
 }
@@ -161,7 +155,6 @@ mod tests {
             (&["serve", "--port", "9000", "--no-open"], serve(9000, true)),
             (&["--port", "1", "--port", "2", "--no-open", "--no-open"], serve(2, true)),
             (&["serve", "--port", "1", "--port", "2"], serve(2, false)),
-            (&["knobs", "cap"], Command::EmbedOptions { lab: "cap".into() }),
             (&["embed-options", "cap"], Command::EmbedOptions { lab: "cap".into() }),
             (&["report", "quorum"], report("quorum", None)),
             (&["report", "quorum", ""], report("quorum", Some(""))),
@@ -197,12 +190,12 @@ mod tests {
     fn help_and_usage_errors_name_the_fix() {
         for (args, exit_code, expected) in [
             (&["help"][..], 0, "Usage: faultline [OPTIONS]"),
-            (&["help", "me", "please"], 0, "Usage: faultline [OPTIONS]"),
             (&["-h", "report"], 0, "Usage: faultline [OPTIONS]"),
             (&["help", "hunt"], 0, "Usage: faultline hunt [OPTIONS] <FILE> <CHALLENGE>"),
             (&["play", "--help"], 0, "Usage: faultline play [OPTIONS] <FILE> [STEPS]"),
             (&["-V", "more"], 0, concat!("faultline ", env!("CARGO_PKG_VERSION"))),
             (&["--port", "0"], 2, "1..=65535"),
+            (&["help", "me"], 2, "'me'"),
             (&["sevre"], 2, "'sevre'"),
             (&["report"], 2, "<LAB>"),
             (&["hunt", "a.js"], 2, "Usage: faultline hunt <FILE> <CHALLENGE>"),

@@ -115,7 +115,7 @@ pub struct Options {
     #[arg(long)]
     template: PathBuf,
     /// The chunk manifest: one line per chunk, with its name and the URLs of its files.
-    #[arg(long, alias = "parts")]
+    #[arg(long)]
     chunks: Option<PathBuf>,
     /// The output folder for the pages.
     #[arg(long)]
@@ -133,7 +133,7 @@ pub struct Options {
     #[arg(long)]
     site_url: Option<String>,
     /// The folder of per-lab style sheets, unless every page loads all styles.
-    #[arg(long, alias = "looks")]
+    #[arg(long)]
     stylesheets: Option<PathBuf>,
 }
 

@@ -99,7 +99,7 @@ pub fn embed_options(path: &str) -> Option<Vec<u8>> {
     let lab = name.strip_prefix(EMBED_OPTIONS_PREFIX)?.strip_suffix(".txt")?;
     println!("Generating the embed options of {lab} (2 minutes if the CLI has to be compiled first)");
     let mut cargo = shell::cargo();
-    cargo.args(["run", "--quiet", "--package", "faultline", "--", "knobs", lab]);
+    cargo.args(["run", "--quiet", "--package", "faultline", "--", "embed-options", lab]);
     shell::output(&mut cargo).map(String::into_bytes)
 }
 

@@ -49,18 +49,8 @@ fn pinned_links_parse_without_warnings() {
     }
 }
 
-/// Asserts that a link has no warnings, except ones that redirect to a valid link in another lab.
 fn assert_no_warnings(descriptor: &LabDescriptor, query: &str) {
-    let warnings = reports::report(descriptor, query).warnings;
-    let (moved, warnings): (Vec<_>, Vec<_>) =
-        warnings.into_iter().partition(|warning| warning.message.contains(": labs/"));
-    assert_eq!(warnings, Vec::new(), "{}?{query}", descriptor.lab.id);
-    for warning in moved {
-        let (_, target) = warning.message.split_once(": labs/").expect("just seen");
-        let (lab, query) = target.split_once("/?").expect("a lab and a query");
-        let descriptor = labs::descriptor(lab).expect("a lab that exists");
-        assert_eq!(reports::report(descriptor, query).warnings, Vec::new(), "{target}");
-    }
+    assert_eq!(reports::report(descriptor, query).warnings, Vec::new(), "{}?{query}", descriptor.lab.id);
 }
 
 #[test]

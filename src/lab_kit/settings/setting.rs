@@ -179,9 +179,6 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     /// Maps alias keys in a query to their canonical keys.
     fn apply_aliases(_: &mut QueryParams) {}
 
-    /// Removes keys that this lab no longer supports, with a warning that says where the feature moved.
-    fn warn_about_moved_keys(_: &mut QueryParams) {}
-
     /// Adjusts the settings that depend on `key`, after the user has changed its control. A link's values stay as given.
     fn follow_edit(&mut self, _key: &str) {}
 
@@ -202,7 +199,6 @@ pub trait Config: Clone + PartialEq + Default + 'static {
             }
         }
         *config.fingerprint_mut() = params.take_text(FINGERPRINT_KEY).filter(|trace| !trace.is_empty());
-        Self::warn_about_moved_keys(&mut params);
         let known: Vec<&str> = Self::SETTINGS.iter().map(|setting| setting.key).chain([FINGERPRINT_KEY]).collect();
         (config, params.finish(&known))
     }

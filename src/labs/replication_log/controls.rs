@@ -6,7 +6,6 @@ use super::scripts::{EXAMPLES, Example};
 use super::settings::{LogConfig, VERSIONS};
 use super::strings;
 use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::lockable::lockable;
 use crate::lab_kit::controls::switch_field::setting_switch;
 use crate::lab_kit::page_state::session::Session;
 use crate::platform::query_values::choice_name;
@@ -19,8 +18,7 @@ pub fn controls(session: &Session<LogConfig>) -> Controls {
     Controls::default()
         .basic_fields(session, &["log", "lag"])
         .with("script", html! { <div class="setting" data-setting="script">{ examples(session) }</div> })
-        // `log=upgrade` sets the version too, so a lock on `log` covers it.
-        .with("version", lockable("log", version))
+        .with("version", version)
 }
 
 /// Renders the list of example scripts.

@@ -8,7 +8,7 @@ use crate::lab_kit::settings::setting::{
     fingerprint_field, lens, row,
 };
 use crate::platform::query::truncate;
-use crate::platform::query_values::{Choices, choice_name, parse_builtin, parse_choice, parse_count};
+use crate::platform::query_values::{Choices, parse_builtin, parse_count};
 
 /// Maximum number of followers. A third would show nothing new.
 const FOLLOWERS_MAX: u8 = 2;
@@ -24,8 +24,6 @@ pub const LOG_FORMATS: Choices<LogFormat> = &[
     ("row", LogFormat::Row),
     ("wal", LogFormat::WriteAhead),
 ];
-/// The released value of `log` that stands for `log=wal&version=newer`.
-const UPGRADE: &str = "upgrade";
 /// Whether the followers have a newer storage format than the leader.
 pub const VERSIONS: Choices<bool> = &[("same", false), ("newer", true)];
 
@@ -112,7 +110,11 @@ impl Config for LogConfig {
             &SliderSetting { lens: lens!(followers), min: 1, max: |_| FOLLOWERS_MAX },
         )
         .link_only(""),
-        row("log", strings::FORMAT_LABEL, &Format),
+        row(
+            "log",
+            strings::FORMAT_LABEL,
+            &ChoiceSetting { lens: lens!(format), choices: LOG_FORMATS, name: strings::format_button },
+        ),
         row(
             "version",
             strings::VERSION_LABEL,
@@ -144,27 +146,6 @@ impl Config for LogConfig {
 fn parse_lag(text: &str) -> Result<u8, String> {
     let expected = |_| format!("expected whole seconds from 0s to {LAG_MAX_S}s, not `{}`", truncate(text));
     parse_count(text.strip_suffix('s').unwrap_or(text), 0, LAG_MAX_S).map_err(expected)
-}
-
-/// Codec for the log format.
-struct Format;
-
-impl SettingValue<LogConfig> for Format {
-    fn read(&self, config: &mut LogConfig, text: &str) -> Result<(), String> {
-        match text.trim() {
-            UPGRADE => (config.format, config.is_upgraded) = (LogFormat::WriteAhead, true),
-            _ => config.format = parse_choice(text, LOG_FORMATS)?,
-        }
-        Ok(())
-    }
-
-    fn write(&self, config: &LogConfig) -> String {
-        choice_name(config.format, LOG_FORMATS).to_owned()
-    }
-
-    fn control(&self, _: &LogConfig) -> Control {
-        Control::Choice(LOG_FORMATS.iter().map(|&(key, format)| (key, strings::format_button(format))).collect())
-    }
 }
 
 /// Codec for the script that the leader executes.
@@ -208,11 +189,6 @@ mod tests {
         "#]],
         );
         assert_eq!(LogConfig::default().to_query(), "");
-    }
-
-    #[test]
-    fn the_released_upgrade_format_is_a_write_ahead_log_for_newer_followers() {
-        assert_eq!(LogConfig::from_query("log=upgrade").0.to_query(), "log=wal&version=newer");
     }
 
     #[test]

@@ -14,7 +14,6 @@ use crate::lab_kit::settings::setting::{
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
-use crate::platform::query::{self, QueryParams};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
 const FOLLOWERS_MAX: u8 = 5;
@@ -49,8 +48,6 @@ pub const READERS: Choices<Reader> = &[
     ("turn", Reader::InTurn),
 ];
 
-/// Query keys that belong to the replication log lab but still appear in old URLs of this one.
-const MOVED_KEYS: [&str; 2] = ["log", "script"];
 /// Lens for the number of followers. It also caps `acks` and `min_in_sync`.
 const FOLLOWERS: Lens<LeaderConfig, u8> =
     Lens { get: |config| config.followers, set: |config, followers| *config = config.with_followers(followers) };
@@ -364,18 +361,6 @@ impl Config for LeaderConfig {
     ];
 
     fingerprint_field!(scenario.trace);
-
-    /// Warns about keys that belong to the replication log lab, and gives the equivalent URL there.
-    fn warn_about_moved_keys(fields: &mut QueryParams) {
-        let moved = MOVED_KEYS.map(|key| (key, fields.take_text(key)));
-        let pairs: Vec<_> = moved.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
-        if let Some((key, _)) = pairs.first() {
-            let query = query::write(&pairs);
-            let message =
-                format!("the log has a lab of its own now, with these settings: labs/replication_log/?{query}");
-            fields.warn(key, message);
-        }
-    }
 }
 
 /// Query value for a hot standby, which serves immediately.
@@ -415,7 +400,7 @@ mod tests {
     fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<LeaderConfig>(
             "followers=7&acks=3&lag=slow&apply=no&reads=maybe&ask=me&failover=perhaps&ping=0s&timeout=1h&standby=warm&\
-             service=5&loss=101&do=1 explode r2;2 read c0 x&log=tree&script=drop;insert author=bob&color=red",
+             service=5&loss=101&do=1 explode r2;2 read c0 x&color=red",
             expect![[r#"
                 service=5ms&do=2+read+c0+x
                 followers: expected a number from 1 to 5, not `7`; used 2 instead
@@ -430,7 +415,6 @@ mod tests {
                 standby: expected a time such as 10ms or 2s, not `warm`; used hot instead
                 loss: expected a percentage from 0 to 100, such as 99.9, not `101`; used 0 instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
-                log: the log has a lab of its own now, with these settings: labs/replication_log/?log=tree&script=drop;insert+author=bob
                 color: this page has no such setting and ignored it; it knows live, followers, acks, kafka, minisr, maxlag, lag, apply, reads, reader, visible, ask, failover, ping, timeout, majority, fencing, rivals, standby, service, lat, loss, dup, seed, do, at, set, trace"#]],
         );
     }

@@ -62,9 +62,8 @@ test("the settings and the playhead drive the picture, the logs and the failover
     await expect(solved).toBeVisible();
   });
 
-  await test.step("an old link to the replication log points to its new lab", async () => {
-    await lab.reopen("log=values&script=insert author=ann&do=0 write c0 x=1");
-    await expect(page.getByText("labs/replication_log/?log=values&script=insert+author=ann")).toBeVisible();
+  await test.step("the logs lead to the replication log lab", async () => {
+    await lab.reopen("do=0 write c0 x=1");
     await lab.region("Replication logs").getByRole("link", { name: "replication logs" }).click();
     await expect(lab.heading).toContainText("Replication log");
   });

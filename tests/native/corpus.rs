@@ -9,17 +9,15 @@ use faultline::content::{self, Block, CardKind, Inline, Target, TextBundle};
 use faultline::labs::{self, DESCRIPTORS};
 use faultline::platform::query;
 
+use crate::links::corpus;
 use crate::project;
 
 #[test]
 fn the_corpus_lists_every_link_in_the_content_and_labs() {
     let path = project::root().join(format!("tests/links/v{}.txt", faultline_model::VERSION));
-    let mut text = fs::read_to_string(&path).unwrap_or_default();
+    let mut text = fs::read_to_string(&path).expect("the corpus is named after the model's version");
     let recorded: BTreeSet<String> = text.lines().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect();
-    let links = known_links()
-        .into_iter()
-        .chain(recorded_links(faultline_model::VERSION - 1))
-        .map(|(lab, query)| (format!("{lab}?{query}"), lab, query));
+    let links = known_links().into_iter().map(|(lab, query)| (format!("{lab}?{query}"), lab, query));
     let new: BTreeSet<(String, String, String)> = links.filter(|(link, ..)| !recorded.contains(link)).collect();
     if env::var_os("UPDATE_EXPECT").is_none() {
         let new: Vec<&str> = new.iter().map(|(link, ..)| link.as_str()).collect();
@@ -35,21 +33,13 @@ fn the_corpus_lists_every_link_in_the_content_and_labs() {
 
 #[test]
 fn every_lab_has_pinned_links_and_twenty_links_in_all() {
-    let links: BTreeSet<_> = known_links().into_iter().chain(recorded_links(faultline_model::VERSION)).collect();
+    let recorded = corpus::links().map(|link| (link.lab.to_owned(), link.query.to_owned()));
+    let links: BTreeSet<_> = known_links().into_iter().chain(recorded).collect();
     for descriptor in DESCRIPTORS {
         let id = descriptor.lab.id;
         let n = links.iter().filter(|(lab, _)| lab == id).count();
         assert!(n >= 20 && descriptor.pinned_links().count() > 0, "{n} links; add more to src/labs/{id}/links.txt");
     }
-}
-
-/// Returns the links recorded for the model versions up to `latest`.
-fn recorded_links(latest: u32) -> Vec<(String, String)> {
-    let folder = project::root().join("tests/links");
-    let files = (1..=latest).map(|version| fs::read_to_string(folder.join(format!("v{version}.txt"))));
-    let text: String = files.map(|text| text.expect("every version has its file")).collect();
-    let links = text.lines().filter_map(|line| line.split_once(' ')?.0.split_once('?'));
-    links.map(|(lab, query)| (lab.to_owned(), query.to_owned())).collect()
 }
 
 /// Returns every lab link in the labs and the content, as lab id and encoded query.

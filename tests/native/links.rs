@@ -1,4 +1,4 @@
-//! Lab URLs: the canonical form is stable, pinned links and links of every model version replay, and malformed links do
+//! Lab URLs: the canonical form is stable, pinned links and the corpus replay, and malformed links do
 //! no harm.
 
 use std::collections::BTreeSet;
@@ -6,11 +6,9 @@ use std::collections::BTreeSet;
 use faultline::content;
 use faultline::labs::{self, DESCRIPTORS, LabDescriptor};
 use faultline::platform::query;
-use faultline_model::VERSION;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-use crate::project;
 use crate::reports;
 
 #[path = "../links/mod.rs"]
@@ -55,70 +53,32 @@ fn assert_no_warnings(descriptor: &LabDescriptor, query: &str) {
 
 #[test]
 fn corpus_links_keep_their_fingerprints() {
-    let differing = corpus::current().filter_map(|it| {
+    let differing = corpus::links().filter_map(|it| {
         let now = reports::report(it.descriptor(), it.query).fingerprint;
         (now != it.fingerprint).then(|| format!("{}?{}: {} and now {now}", it.lab, it.query, it.fingerprint))
     });
     let differing: Vec<String> = differing.collect();
     assert!(
         differing.is_empty(),
-        "{} links give a different run. If that is intended, raise `VERSION` in crates/model/src/compat.rs, say in `CHANGES` \
-         what changed, and record the new fingerprints with `UPDATE_EXPECT=1 cargo test --test native`.\n{}",
+        "{} links give a different run. If that is intended, follow “Change the model” in CONTRIBUTING.md.\n{}",
         differing.len(),
         differing.join("\n")
     );
 }
 
-/// Lists the links whose run changed with each version, as described by `CHANGES` in `crates/model/src/compat.rs`.
 #[test]
-fn a_new_version_changes_only_the_intended_runs() {
-    let mut changed = String::new();
-    for files in corpus::FILES.windows(2) {
-        let [(_, before), (version, after)] = files else { unreachable!("windows of two") };
-        for old in corpus::links(before) {
-            let new = corpus::links(after).find(|new| (new.lab, new.query) == (old.lab, old.query));
-            let new = new.unwrap_or_else(|| panic!("version {version} lacks {}?{}", old.lab, old.query));
-            if new.fingerprint != old.fingerprint {
-                changed += &format!("{version}: {}?{}\n", old.lab, old.query);
-            }
-        }
-    }
-    expect_test::expect![[r#"
-        2: families?
-        2: families?writes=10
-        2: families?writes=50
-        3: storm?load=100&tries=1&breaker=polly&trouble=shard&for=60s&from=0s&run=60s
-        4: single_leader?followers=5&kafka=all&visible=acked&do=0+crash+r5;1+write+c0+r0+x=1;60+write+c0+r0+x=2
-        4: single_leader?live=300ms&kafka=1&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=40+crash+r2;150+restart+r2;200+crash+r0
-    "#]]
-    .assert_eq(&changed);
-}
-
-#[test]
-fn links_of_every_version_parse_without_warnings() {
-    for (version, text) in corpus::FILES {
-        for it in corpus::links(text) {
-            println!("version {version}");
-            assert_no_warnings(it.descriptor(), it.query);
-        }
+fn corpus_links_parse_without_warnings() {
+    for link in corpus::links() {
+        assert_no_warnings(link.descriptor(), link.query);
     }
 }
 
 #[test]
-fn the_corpus_covers_every_version() {
-    let present: Vec<corpus::CorpusLink> = corpus::current().collect();
+fn the_corpus_lists_each_link_once() {
+    let present: Vec<corpus::CorpusLink> = corpus::links().collect();
     assert!(present.len() >= 300, "{} links", present.len());
     let unique: BTreeSet<(&str, &str)> = present.iter().map(|it| (it.lab, it.query)).collect();
     assert_eq!(unique.len(), present.len(), "a link is listed twice");
-
-    let files = std::fs::read_dir(project::root().join("tests/links")).expect("the corpus has a folder");
-    let names = files.map(|file| file.expect("it can be listed").file_name().into_string().expect("plain names"));
-    let file_names: BTreeSet<String> = names.filter(|name| name.starts_with('v')).collect();
-    assert_eq!(file_names, (1..=VERSION).map(|version| format!("v{version}.txt")).collect());
-    assert_eq!(
-        corpus::FILES.iter().map(|(version, _)| *version).collect::<Vec<_>>(),
-        (1..=VERSION).collect::<Vec<_>>()
-    );
 }
 
 #[test]

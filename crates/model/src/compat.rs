@@ -34,7 +34,7 @@ use crate::trace::Recording;
 use crate::world::{Setup, run};
 
 /// Model version. It increases if and only if a change alters the run of some scenario. URLs carry it, and
-/// `tests/links/` records URLs of each version with their results.
+/// `tests/links/` records URLs with their results in this version.
 pub const VERSION: u32 = 4;
 
 /// User-facing description of how each version's runs differ from the previous version's, oldest first. Each text

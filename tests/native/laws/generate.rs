@@ -19,6 +19,8 @@ const DURATIONS: &[&str] = &["0ms", "1ms", "2ms", "5ms", "20ms", "100ms", "1s", 
 const PERCENTAGES: &[&str] = &["0", "1", "10", "50", "90", "99", "99.9", "100"];
 /// How often a value is drawn again if the setting rejects it or already has it.
 const N_DRAWS: usize = 30;
+/// How many links of the corpus supply values. New links are appended, so new content does not reshuffle the cases.
+const N_CORPUS_LINKS: usize = 1_484;
 
 /// Picks one of several items.
 pub fn pick<T: Clone>(items: &[T], rng: &mut SimRng) -> T {
@@ -33,8 +35,7 @@ pub struct Generator<C> {
 impl<C: Config> Generator<C> {
     pub fn new() -> Generator<C> {
         let mut links: Vec<&str> = labs::descriptor(C::LAB).expect("a lab").pinned_links().collect();
-        // The released links of version 2 never change, so new content does not reshuffle the cases.
-        links.extend(corpus::links(corpus::FILES[1].1).filter(|it| it.lab == C::LAB).map(|it| it.query));
+        links.extend(corpus::links().take(N_CORPUS_LINKS).filter(|it| it.lab == C::LAB).map(|it| it.query));
         Generator { known: links.iter().map(|link| C::from_query(link).0).collect(), varied: BTreeSet::new() }
     }
 

@@ -161,11 +161,11 @@ fn a_search_in_a_worker_matches_the_main_thread() {
 fn raft_trials_give_the_same_result_on_any_number_of_cores() {
     let raft = Raft { rules: SafetyRules::without(SafetyRule::NewestLog), ..Raft::new(3) };
     let setup = Setup { n_clients: 3, ..Setup::default() };
-    let lost = job::run(Trials::new(raft, setup.clone()));
+    let lost = job::run(Trials::new(raft.clone(), setup.clone()));
     assert!((1..1_000).contains(&lost.len()), "{} runs lose something", lost.len());
     for (n_cores, n_workers) in [(1, 1), (8, 7)] {
         let mut browser = Browser::new(n_cores);
-        let tasks = RaftRuns::split(raft, &setup, browser.pool.size());
+        let tasks = RaftRuns::split(&raft, &setup, browser.pool.size());
         assert_eq!((browser.run(&tasks).concat(), browser.alive().len()), (lost.clone(), n_workers));
     }
 }

@@ -109,10 +109,10 @@ pub struct RaftRuns {
 impl RaftRuns {
     /// Splits all runs into two tasks per worker, so that a fast core can take work from a slow one. Their results,
     /// concatenated, equal the result of [`Trials`].
-    pub fn split(protocol: Raft, setup: &Setup, n_workers: u32) -> Vec<RaftRuns> {
+    pub fn split(protocol: &Raft, setup: &Setup, n_workers: u32) -> Vec<RaftRuns> {
         let n = n_workers.saturating_mul(2).clamp(1, RAFT_TASKS_MAX);
         let seeds = (0..n).map(|nth| nth * N_RUNS / n..(nth + 1) * N_RUNS / n);
-        seeds.map(|seeds| RaftRuns { protocol, setup: setup.clone(), seeds }).collect()
+        seeds.map(|seeds| RaftRuns { protocol: protocol.clone(), setup: setup.clone(), seeds }).collect()
     }
 }
 

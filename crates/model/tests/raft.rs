@@ -215,7 +215,7 @@ fn a_partial_partition_disrupts_the_leader_without_pre_vote() {
     // in the paper, it is reset only on granting a vote or hearing from the current leader. If it were also reset on
     // every newer term and every message from an old leader, the middle server would campaign later and 7.8% would fail
     // here.
-    let (n_elections, failed) = partial_partition(with_bystander);
+    let (n_elections, failed) = partial_partition(with_bystander.clone());
     assert!((n_elections - 22.7).abs() < 1.5 && (failed - 56.6).abs() < 3.0, "{n_elections}, {failed} %");
     let (n_elections, failed) = partial_partition(Raft::new(3));
     assert!((1.0..3.0).contains(&n_elections) && (1.0..7.4).contains(&failed), "{n_elections}, {failed} %");

@@ -147,11 +147,11 @@ test("a copied link restores the run, and a different fingerprint is reported", 
   await expect(lab.fingerprintWarning).toBeHidden();
 
   const reopenWithTrace = (trace) => lab.reopen(`${STALE_READ}&w=3&trace=${trace}`);
-  for (const sameRun of [`9.${fingerprint}`, fingerprint]) {
-    await reopenWithTrace(sameRun);
-    await expect(page.getByText("This link")).toBeHidden();
-  }
-  await reopenWithTrace("elsewhere");
+  await reopenWithTrace(`9.${fingerprint}`);
+  await expect(page.getByText("This link")).toBeHidden();
+  await reopenWithTrace(fingerprint);
+  await expect(page.getByText("lacks the model’s version")).toBeVisible();
+  await reopenWithTrace("4.elsewhere");
   await expect(lab.fingerprintWarning).toBeVisible();
   await reopenWithTrace("9.elsewhr");
   const notice = lab.fingerprintWarning.locator("..");

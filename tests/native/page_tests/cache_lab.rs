@@ -1,9 +1,7 @@
 //! The cache lab's picture of the slots, played by its presses.
 
-use faultline::content;
 use faultline::lab_kit::page_state::{Action, Move, PageState, PressableConfig};
 use faultline::labs::cache::Spec;
-use faultline::platform::query::encode_query;
 use faultline_model::caching::cache_aside::Operation;
 use faultline_model::tick::Tick;
 

@@ -1,6 +1,5 @@
 //! The multi-leader lab's cart: its story by presses, and what its picture shows.
 
-use faultline::content;
 use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig, scene};
 use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::multi_leader::CartPress::{self, Cut, Merge, Repair, Toggle};

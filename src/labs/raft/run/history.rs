@@ -114,7 +114,7 @@ impl ClusterHistory {
     /// Creates a history with the servers' initial state.
     pub fn new(protocol: &Raft, setup: &Setup) -> ClusterHistory {
         let n = usize::from(setup.n_replicas);
-        let longest = protocol.logs.iter().flat_map(|logs| logs.logs()).map(Vec::len).max().unwrap_or_default();
+        let longest = protocol.initial_logs.iter().flat_map(|logs| logs.logs()).map(Vec::len).max().unwrap_or_default();
         let mut history = ClusterHistory {
             servers: vec![TimeSeries::default(); n],
             timers: vec![TimeSeries::default(); n],

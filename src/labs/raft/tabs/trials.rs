@@ -39,8 +39,9 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
     let config = &session.config.for_trials();
     let protocol = config.protocol_without_logs();
     let setup = config.trials_setup();
-    let job = use_job_if(*is_open, (protocol, setup.clone()), || Some(Trials::new(protocol, setup.clone())));
-    job.offload.parallel(move |n_workers| RaftRuns::split(protocol, &setup, n_workers), |lost| lost.concat());
+    let job =
+        use_job_if(*is_open, (protocol.clone(), setup.clone()), || Some(Trials::new(protocol.clone(), setup.clone())));
+    job.offload.parallel(move |n_workers| RaftRuns::split(&protocol, &setup, n_workers), |lost| lost.concat());
 
     let lost = job.output.clone().unwrap_or_default();
     let verdict = match &job.output {

@@ -3,9 +3,7 @@
 use faultline_model::decimal::Decimal;
 use faultline_model::maths::latency::Latency;
 use faultline_model::network::NetworkSetup;
-use faultline_model::protocols::single_leader::{
-    Apply, Failover, InSyncRules, Options, ProducerAcks, Reads, SingleLeader, WithOptions,
-};
+use faultline_model::protocols::single_leader::{Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader};
 use faultline_model::tick::Tick;
 use faultline_model::world::{Routing, Setup};
 
@@ -16,7 +14,6 @@ use crate::lab_kit::settings::setting::{
 };
 use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
-use crate::platform::query::{self, QueryParams};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
 const FOLLOWERS_MAX: u8 = 5;
@@ -51,8 +48,6 @@ pub const READERS: Choices<Reader> = &[
     ("turn", Reader::InTurn),
 ];
 
-/// Query keys that belong to the replication log lab but still appear in old URLs of this one.
-const MOVED_KEYS: [&str; 2] = ["log", "script"];
 /// Lens for the number of followers. It also caps `acks` and `min_in_sync`.
 const FOLLOWERS: Lens<LeaderConfig, u8> =
     Lens { get: |config| config.followers, set: |config, followers| *config = config.with_followers(followers) };
@@ -102,7 +97,10 @@ pub struct LeaderConfig {
     pub routing: Routing,
     pub has_failover: bool,
     pub failover: Failover,
-    pub options: Options,
+    /// See [`SingleLeader::hides_unacknowledged`].
+    pub hides_unacknowledged: bool,
+    /// See [`SingleLeader::isolates_leaders`].
+    pub isolates_leaders: bool,
     /// Service time of a write at the leader.
     pub service: Tick,
     pub latency: Latency,
@@ -134,7 +132,8 @@ impl Default for LeaderConfig {
                 fencing: true,
                 startup: Tick::ZERO,
             },
-            options: Options::default(),
+            hides_unacknowledged: false,
+            isolates_leaders: false,
             service: Tick::ZERO,
             latency: Latency::Constant(Tick::from_millis(2)),
             loss: Decimal::default(),
@@ -146,8 +145,8 @@ impl Default for LeaderConfig {
 
 impl LeaderConfig {
     /// Returns the single-leader protocol.
-    pub fn protocol(&self) -> WithOptions {
-        let inner = SingleLeader {
+    pub fn protocol(&self) -> SingleLeader {
+        SingleLeader {
             acks: self.acks,
             lag: self.lag,
             apply: self.apply,
@@ -155,11 +154,11 @@ impl LeaderConfig {
             failover: self.has_failover.then_some(self.failover),
             service: self.service,
             retry: RETRY,
+            hides_unacknowledged: self.hides_unacknowledged,
+            isolates_leaders: self.isolates_leaders,
+            in_sync: self.in_sync_rules(),
             ..SingleLeader::new(self.followers + 1)
-        };
-        let mut options = self.options;
-        options.in_sync = self.in_sync_rules();
-        WithOptions { inner, options }
+        }
     }
 
     pub fn in_sync_rules(&self) -> Option<InSyncRules> {
@@ -173,7 +172,7 @@ impl LeaderConfig {
 
     /// Returns the fewest followers that any acknowledged write is on.
     pub fn min_followers(&self) -> u8 {
-        self.protocol().options.min_followers(self.acks)
+        self.protocol().min_followers()
     }
 
     /// Returns the number of followers that a write waits for while nothing has failed.
@@ -285,11 +284,7 @@ impl Config for LeaderConfig {
         row(
             "visible",
             strings::VISIBILITY_LABEL,
-            &ChoiceSetting {
-                lens: lens!(options.hides_unacknowledged),
-                choices: VISIBILITY,
-                name: strings::visibility,
-            },
+            &ChoiceSetting { lens: lens!(hides_unacknowledged), choices: VISIBILITY, name: strings::visibility },
         )
         .advanced("reading"),
         row(
@@ -325,7 +320,7 @@ impl Config for LeaderConfig {
         row(
             "rivals",
             strings::RIVALS_LABEL,
-            &ChoiceSetting { lens: lens!(options.isolates_leaders), choices: RIVALS, name: strings::rivals },
+            &ChoiceSetting { lens: lens!(isolates_leaders), choices: RIVALS, name: strings::rivals },
         )
         .link_only("replacing"),
         row(
@@ -366,18 +361,6 @@ impl Config for LeaderConfig {
     ];
 
     fingerprint_field!(scenario.trace);
-
-    /// Warns about keys that belong to the replication log lab, and gives the equivalent URL there.
-    fn warn_about_moved_keys(fields: &mut QueryParams) {
-        let moved = MOVED_KEYS.map(|key| (key, fields.take_text(key)));
-        let pairs: Vec<_> = moved.into_iter().filter_map(|(key, value)| Some((key, value?))).collect();
-        if let Some((key, _)) = pairs.first() {
-            let query = query::write(&pairs);
-            let message =
-                format!("the log has a lab of its own now, with these settings: labs/replication_log/?{query}");
-            fields.warn(key, message);
-        }
-    }
 }
 
 /// Query value for a hot standby, which serves immediately.
@@ -417,7 +400,7 @@ mod tests {
     fn invalid_values_are_reported_with_their_fallback() {
         testing::check::<LeaderConfig>(
             "followers=7&acks=3&lag=slow&apply=no&reads=maybe&ask=me&failover=perhaps&ping=0s&timeout=1h&standby=warm&\
-             service=5&loss=101&do=1 explode r2;2 read c0 x&log=tree&script=drop;insert author=bob&color=red",
+             service=5&loss=101&do=1 explode r2;2 read c0 x&color=red",
             expect![[r#"
                 service=5ms&do=2+read+c0+x
                 followers: expected a number from 1 to 5, not `7`; used 2 instead
@@ -432,7 +415,6 @@ mod tests {
                 standby: expected a time such as 10ms or 2s, not `warm`; used hot instead
                 loss: expected a percentage from 0 to 100, such as 99.9, not `101`; used 0 instead
                 do: step 1, `1 explode r2`: expected an action such as `crash r2`, not `explode`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
-                log: the log has a lab of its own now, with these settings: labs/replication_log/?log=tree&script=drop;insert+author=bob
                 color: this page has no such setting and ignored it; it knows live, followers, acks, kafka, minisr, maxlag, lag, apply, reads, reader, visible, ask, failover, ping, timeout, majority, fencing, rivals, standby, service, lat, loss, dup, seed, do, at, set, trace"#]],
         );
     }

@@ -1,9 +1,7 @@
 //! The cache lab's picture of the slots, played by its presses.
 
-use faultline::content;
 use faultline::lab_kit::page_state::{Action, Move, PageState, PressableConfig};
 use faultline::labs::cache::Spec;
-use faultline::platform::query::encode_query;
 use faultline_model::caching::cache_aside::Operation;
 use faultline_model::tick::Tick;
 
@@ -87,18 +85,4 @@ fn a_full_run_says_how_to_go_on() {
     let full = open::<Spec>(&format!("show=photos&do={}", "get+cat;".repeat(100)));
     assert!(press_picture(&full, get(MOON)).screen() == full.screen());
     assert!(Page::new(&full).text_of(&["stage-caption"]).contains("limit of 100 steps. Press Undo or Start again."));
-}
-
-#[test]
-fn links_to_the_steps_of_the_former_story_open_the_step_with_that_number() {
-    let story = &content::exercises("cache").story;
-    for (number, scene) in [
-        (1, "room=2000&traffic=1040&at=29s"),
-        (3, "room=2000&traffic=1040&at=32s"),
-        (5, "room=2000&traffic=1040&queue=on"),
-        (6, "show=rules&rule=sieve&traffic=1040"),
-    ] {
-        let opened = open::<Spec>(&format!("step={number}&{}", encode_query(scene)));
-        assert_eq!(opened.mode().shown(), Some(&story[number - 1]));
-    }
 }

@@ -1,6 +1,5 @@
 //! The multi-leader lab's cart: its story by presses, and what its picture shows.
 
-use faultline::content;
 use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig, scene};
 use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::multi_leader::CartPress::{self, Cut, Merge, Repair, Toggle};
@@ -67,14 +66,6 @@ fn the_picture_answers_both_questions_but_not_before_the_student() {
         assert!(!Page::new(&asked).visible_text("canvas").contains(answer));
         assert!(pressed(&asked, &[Repair(LINK)]).screen() == asked.screen());
         check_picture(&press(&asked, Move::Answer(Some(0))), &[answer]);
-    }
-}
-
-#[test]
-fn links_to_the_former_story_open_the_step_with_their_number() {
-    for (number, step) in (1..=4).zip(&content::exercises(Spec::LAB).story) {
-        let former = open::<Spec>(&format!("step={number}&{}", encode_query(&step.former_query)));
-        assert!(!step.former_query.is_empty() && former.screen() == open(&format!("step={number}")).screen());
     }
 }
 

@@ -222,11 +222,6 @@ impl EmbedConfig {
         self.is_motion_off = take_choice(params, "still", false, &[("no", false), ("yes", true)]);
         self.allows_storage = take_choice(params, "kept", false, &[("no", false), ("yes", true)]);
         self.height = params.take("height", self.height, parse_height);
-
-        // Released links say `place`, which is also a setting of one lab.
-        if self.lab().is_none_or(|lab| lab_keys(lab.id).all(|key| key != "place")) {
-            params.rename("place", "platform", |_| true);
-        }
         self.platform = take_choice(params, "platform", HostPlatform::Html, platforms::PLATFORMS);
     }
 
@@ -234,8 +229,7 @@ impl EmbedConfig {
     fn take_lab_options(&mut self, lab: &Lab, params: &mut QueryParams) {
         self.goal = params.take_text("aim").unwrap_or_default();
         self.locked = take_names(params, "locked", self.lockable());
-        let retired = labs::embed_options(lab.id).map_or(&[][..], |options| options.retired);
-        self.hidden = take_names(params, "hidden", &[&self.hideable(), retired].concat());
+        self.hidden = take_names(params, "hidden", &self.hideable());
 
         if let EmbedContent::Lab { preset, scenario, .. } = &mut self.content {
             let keys: Vec<&str> = lab_keys(lab.id).collect();
@@ -535,9 +529,8 @@ mod tests {
     }
 
     #[test]
-    fn place_names_the_platform_unless_the_lab_has_that_setting() {
+    fn a_labs_place_is_not_the_platform() {
         let rewritten = |query| EmbedConfig::from_query(query).0.to_query();
-        assert_eq!(rewritten("lab=quorum&place=moodle"), "lab=quorum&platform=moodle");
         assert_eq!(rewritten("lab=store&place=ring&platform=moodle"), "lab=store&place=ring&platform=moodle");
     }
 

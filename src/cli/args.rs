@@ -66,12 +66,12 @@ pub enum Command {
         /// The seed of a random network, as `hunt` prints it. With 0, every message takes 1 ms
         #[arg(long, default_value_t = 0)]
         seed: u32,
-        /// Run the script as JavaScript, even if it is also valid in the legacy language
+        /// Has no effect: a script is always JavaScript
         #[arg(long)]
         js: bool,
     },
     /// Search for a run in which a server script fails a challenge (a counterexample)
-    #[command(after_help = "Example:\n  faultline hunt --js mine.js wait-for-two\n\n\
+    #[command(after_help = "Example:\n  faultline hunt mine.js wait-for-two\n\n\
                             Exits with 0 if the script passes, 1 if it fails, and 2 if there is no verdict.")]
     Hunt {
         /// A server script
@@ -79,7 +79,7 @@ pub enum Command {
         file: String,
         /// A challenge of "Write it yourself", such as `wait-for-two`
         challenge: String,
-        /// Run the script as JavaScript, even if it is also valid in the legacy language
+        /// Has no effect: a script is always JavaScript
         #[arg(long)]
         js: bool,
     },

@@ -43,8 +43,8 @@ fn run(command: Command) -> Result<ExitCode, String> {
             print(report::report(&lab, query.as_deref(), report::Options { json, strict, why })?);
         }
         Command::EmbedOptions { lab } => print(report::embed_options(&lab)?),
-        Command::Play { file, steps, challenge, seed, js } => {
-            let script = Script::read(&file, &challenge, js)?;
+        Command::Play { file, steps, challenge, seed, .. } => {
+            let script = Script::read(&file, &challenge)?;
             match steps {
                 Some(steps) => print(script.run(steps, seed)?),
                 None => {
@@ -53,8 +53,8 @@ fn run(command: Command) -> Result<ExitCode, String> {
                 }
             }
         }
-        Command::Hunt { file, challenge, js } => {
-            let (has_passed, report) = Script::read(&file, &challenge, js)?.search()?;
+        Command::Hunt { file, challenge, .. } => {
+            let (has_passed, report) = Script::read(&file, &challenge)?.search()?;
             print(report);
             return Ok(if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE });
         }

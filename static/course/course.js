@@ -67,7 +67,7 @@ function go(next, query = "", hash = "") {
     query ||= resumeQuery(step, state.places.get(step.path) ?? "");
     moveTo(storyPlace(query) ?? step.path);
     // A program is where the student has left it.
-    if (step.kind === "task") query = state.programs.get(unit.id) || state.work || `c=${cardIds[0]}`;
+    if (step.kind === "task") query = states.programQuery(state.programs.get(unit.id) || state.work || `c=${cardIds[0]}`);
   }
   // A lecturer's own story or deck is a file that a page of the site opens.
   open(`${step.page ?? step.path}index.html`, [step.query, query].filter(Boolean).join("&"), step.title, step.hash ?? hash);

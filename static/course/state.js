@@ -97,6 +97,15 @@ export function write(state, max) {
   return appendWhatFits(text, placeParts(state), max);
 }
 
+/**
+ * Returns the query that opens a saved program. One that was saved without a language is in Faultline's old language.
+ * @param {string} saved
+ */
+export function programQuery(saved) {
+  const params = new URLSearchParams(saved);
+  return params.has("p") && !params.has("language") ? `${saved}&language=legacy` : saved;
+}
+
 /** Takes in an answer as the newest. */
 export function answer(state, id, isRight) {
   state.answers.delete(id);

@@ -5,28 +5,29 @@ use std::rc::Rc;
 use expect_test::expect;
 use faultline_model::job;
 use faultline_model::scenario::parse_steps;
+use faultline_model::trace::Recording;
 use faultline_quickjs::QuickJs;
 use faultline_script::challenges::{CHALLENGES, Challenge, Scenario, by_name};
 use faultline_script::javascript::JsCluster;
-use faultline_script::program::Program;
 use faultline_script::rpc::{Request, Response, ScriptService, encode_request};
 use faultline_script::search::{CounterexampleSearch, SearchResult};
+use faultline_script::transcript::Transcript;
 
 fn cluster(challenge: &Challenge, source: &str) -> JsCluster {
     JsCluster::new(source, challenge, Rc::new(QuickJs::new())).expect("the program compiles")
 }
 
 fn verdict(challenge: &Challenge, source: &str) -> String {
-    let SearchResult { found, n_runs, .. } = job::run(CounterexampleSearch::new(challenge, cluster(challenge, source)));
-    found.map_or(format!("passes {n_runs} runs"), |found| format!("run {n_runs}: {}", found.trouble))
+    let SearchResult { found, n_runs } = job::run(CounterexampleSearch::new(challenge, cluster(challenge, source)));
+    found.map_or(format!("passes {n_runs} runs"), |found| format!("run {n_runs}: {}", found.failure))
 }
 
 #[test]
 fn starters_fail_only_with_faults() {
     let mut report = String::new();
     for challenge in &CHALLENGES {
-        assert_eq!(challenge.check_happy_path(&cluster(challenge, challenge.js_starter)), Ok(()), "{challenge:?}");
-        report += &format!("{challenge:?}: {}\n", verdict(challenge, challenge.js_starter));
+        assert_eq!(challenge.check_happy_path(&cluster(challenge, challenge.starter)), Ok(()), "{challenge:?}");
+        report += &format!("{challenge:?}: {}\n", verdict(challenge, challenge.starter));
     }
     expect![[r#"
         tell-the-others: run 2: x is 1 at r0, and nothing at r1
@@ -45,7 +46,7 @@ fn starters_fail_only_with_faults() {
 /// `write.spec.js` expects the same numbers of runs in the browser.
 #[test]
 fn solutions_pass() {
-    let line = |challenge: &Challenge| format!("{challenge:?}: {}\n", verdict(challenge, challenge.js_solution));
+    let line = |challenge: &Challenge| format!("{challenge:?}: {}\n", verdict(challenge, challenge.solution));
     expect![[r#"
         tell-the-others: passes 1189 runs
         the-newest-wins: passes 977 runs
@@ -89,8 +90,8 @@ fn typical_mistakes_fail() {
     let mut report = String::new();
     for (name, correct, wrong) in MISTAKES {
         let challenge = by_name(name).expect("a challenge");
-        assert!(challenge.js_solution.contains(correct), "{name}: {correct}");
-        let verdict = verdict(challenge, &challenge.js_solution.replace(correct, wrong));
+        assert!(challenge.solution.contains(correct), "{name}: {correct}");
+        let verdict = verdict(challenge, &challenge.solution.replace(correct, wrong));
         report += &format!("{name}, `{}`\n    {verdict}\n", correct.trim());
     }
     expect![[r#"
@@ -201,21 +202,33 @@ fn other_correct_programs_pass() {
 #[test]
 fn other_messages_do_not_hide_a_request_from_duplication() {
     let challenge = by_name("every-like-once").expect("a challenge");
-    let source =
-        format!("{}\nfunction start() {{ for (let i = 0; i < 20; i++) send(others, i) }}", challenge.js_starter);
+    let source = format!("{}\nfunction start() {{ for (let i = 0; i < 20; i++) send(others, i) }}", challenge.starter);
     assert!(verdict(challenge, &source).ends_with("the increments add up to only 1"));
+}
+
+#[test]
+fn transcripts_round_trip_through_text() {
+    for challenge in &CHALLENGES {
+        let servers = cluster(challenge, challenge.starter);
+        let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 0 };
+        let transcript = Transcript::record(challenge, &servers, &scenario);
+
+        let parsed = Transcript::from_text(&transcript.to_text()).expect("a valid transcript");
+        assert_eq!(parsed, transcript, "{challenge:?}");
+        let trace = challenge.run_scenario(&servers, &scenario).run.trace;
+        assert_eq!((parsed.fingerprint(), parsed.story()), (trace.fingerprint(), trace.story()));
+    }
 }
 
 #[test]
 fn requests_and_responses_round_trip_as_text() {
     let first = &CHALLENGES[0];
     let steps = parse_steps(first.breaking_steps()).0;
-    let programs = [first.js_starter, "function read( {", "function read() { throw 1 }", ""].map(Program::javascript);
-    for program in programs.into_iter().chain([Program::legacy(first.starter)]) {
+    for program in [first.starter, "function read( {", "function read() { throw 1 }", ""] {
         for request in [Request::Play(Scenario { steps: steps.clone(), seed: 3 }), Request::Search(steps.clone())] {
             let (mut direct, mut as_text) = (ScriptService::default(), ScriptService::default());
-            let mut expected = direct.handle(first, &program, &request, Rc::new(QuickJs::new()));
-            let mut text = as_text.handle_text(&encode_request(first, &program, &request), Rc::new(QuickJs::new()));
+            let mut expected = direct.handle(first, program, &request, Rc::new(QuickJs::new()));
+            let mut text = as_text.handle_text(&encode_request(first, program, &request), Rc::new(QuickJs::new()));
             loop {
                 assert_eq!(Response::from_text(&text).as_ref(), Some(&expected));
                 if !matches!(expected, Response::Running(_)) {

@@ -20,7 +20,7 @@ fn challenge() -> &'static Challenge {
 fn run(source: &str, steps: &str, seed: u64) -> Result<CheckedRun<JsCluster>, String> {
     let servers = JsCluster::new(source, challenge(), Rc::new(QuickJs::new())).map_err(|error| error.to_string())?;
     let checked = challenge().run_scenario(&servers, &Scenario { steps: parse_steps(steps).0, seed });
-    match &checked.trouble {
+    match &checked.failure {
         Some(Failure::Program(error)) => Err(error.to_string()),
         Some(Failure::Storm) => Err(Failure::Storm.to_string()),
         _ => Ok(checked),

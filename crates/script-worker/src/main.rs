@@ -1,8 +1,8 @@
 //! The wasm module that runs users' programs in a Web Worker, so that no program can block the page. `js/service.js`
 //! calls its exports, and supplies the JavaScript engine.
 //!
-//! Only the protocol editor loads it. It contains the simulator, the judge and the legacy interpreter. The single-file
-//! build cannot spawn a worker, so there `static/single.js` drives this module in slices on the main thread.
+//! Only the protocol editor loads it. It contains the simulator and the judge. The single-file build cannot spawn a
+//! worker, so there `static/single.js` drives this module in slices on the main thread.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -10,18 +10,10 @@ pub struct ScriptError {
     pub text: String,
 }
 
-/// A result with a script error. The error is boxed because it is rare, which keeps the result small.
-pub type ScriptResult<T> = Result<T, Box<ScriptError>>;
-
 impl ScriptError {
     pub fn new(line: u16, text: impl Into<String>) -> ScriptError {
         ScriptError { line, text: text.into() }
     }
-}
-
-/// Returns an `Err` with a [`ScriptError`].
-pub fn fail<T>(line: u16, text: impl Into<String>) -> ScriptResult<T> {
-    Err(Box::new(ScriptError::new(line, text)))
 }
 
 impl fmt::Display for ScriptError {

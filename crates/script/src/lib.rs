@@ -1,25 +1,22 @@
 //! Runs users' server programs in Faultline's simulator, and judges them against challenges.
 //!
 //! ```text
-//! source ─▶ JsCluster or ScriptedCluster ─▶ simulated runs ─judge─▶ what the clients observed ─▶ verdict
+//! source ─▶ JsCluster ─▶ simulated runs ─judge─▶ what the clients observed ─▶ verdict
 //! ```
 //!
-//! ```
-//! use faultline_script::challenges::CHALLENGES;
+//! A program is written in [`javascript`], and becomes an ordinary protocol of the simulator. So one judge and one
+//! [`search`] serve both programs and protocols written in Rust:
 //!
-//! let program = r#"
-//!     function write(key, value) { disk[key] = value; reply("saved") }
-//!     function read(key) { reply(disk[key]) }
-//! "#;
-//! let first = &CHALLENGES[0];
-//! let checked = first.play(&first.servers(program)?, first.breaking_steps())?;
-//! let failure = checked.trouble.expect("server B never receives the value");
-//! assert_eq!(failure.to_string(), "x is 1 at r0, and nothing at r1");
+//! ```
+//! use faultline_model::protocols::raft::Raft;
+//! use faultline_script::challenges::by_name;
+//!
+//! let challenge = by_name("raft").expect("a challenge has this id");
+//! let checked = challenge.play(&Raft::new(5), challenge.breaking_steps())?;
+//! assert_eq!(checked.failure, None);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! A [`Program`](program::Program) is written in [`javascript`] or in the [`legacy`] language. Either becomes an
-//! ordinary protocol of the simulator, so one [`judge`] and one [`search`] serve both, and protocols written in Rust too.
 //! [`challenges`] has the exercises, each with a starter program that works until a fault occurs.
 //!
 //! A URL can carry a program, so programs are untrusted. A program can access only its own server. Its work, memory,
@@ -28,19 +25,12 @@
 
 pub mod challenges;
 mod characters;
-mod deprecated;
-pub mod error;
+mod error;
 pub mod javascript;
-pub mod judge;
-pub mod legacy;
-pub mod program;
+mod judge;
 mod random_runs;
 pub mod rpc;
 pub mod search;
 pub mod transcript;
 
-pub use challenges::Writers;
-pub use deprecated::*;
 pub use error::ScriptError;
-pub use legacy::runtime::ScriptedCluster;
-pub use legacy::{parse, runtime, value};

@@ -19,21 +19,17 @@ pub enum RandomAction {
     Like,
     ReadLikes,
     /// A server stands for election.
-    #[doc(alias = "election")]
-    Stand,
+    Election,
     /// A crash followed by a restart.
     Restart,
     RestartA,
     /// A permanent crash. Happens at most once.
-    #[doc(alias = "permanent_crash")]
-    Burn,
+    PermanentCrash,
     /// A temporary partition that isolates a minority of the servers.
-    #[doc(alias = "partition")]
-    Cut,
+    Partition,
     Slow,
     /// A duplicated request, which may arrive much later.
-    #[doc(alias = "duplicate")]
-    Copy,
+    Duplicate,
 }
 
 /// The values to write. They do not always increase, so that the largest cannot pass for the newest.
@@ -60,7 +56,7 @@ pub fn step_groups(challenge: &Challenge, number: u32) -> Vec<Vec<Step>> {
 
     let mut actions = builder.timed_actions(actions_max, span_ms);
     if is_large {
-        actions.insert(0, (RandomAction::Stand, 0));
+        actions.insert(0, (RandomAction::Election, 0));
     }
     actions.extend(challenge.final_actions.iter().map(|action| (*action, span_ms + 20)));
 
@@ -144,11 +140,13 @@ impl RunBuilder<'_> {
                 vec![step(at, request(client, coordinator, "likes", Command::Increment(by)))]
             }
             RandomAction::ReadLikes => vec![step(at, request(client, coordinator, "likes", Command::Read))],
-            RandomAction::Stand => {
+            RandomAction::Election => {
                 self.last_candidate = Some(server);
                 vec![step(at, Action::Stand(server))]
             }
-            RandomAction::Restart | RandomAction::RestartA | RandomAction::Burn if at < self.next_crash_ms => {
+            RandomAction::Restart | RandomAction::RestartA | RandomAction::PermanentCrash
+                if at < self.next_crash_ms =>
+            {
                 Vec::new()
             }
             RandomAction::Restart | RandomAction::RestartA => {
@@ -156,17 +154,17 @@ impl RunBuilder<'_> {
                 let server = if action == RandomAction::RestartA { server_a } else { server };
                 interval(Action::Crash(server), Action::Restart(server))
             }
-            RandomAction::Burn => {
+            RandomAction::PermanentCrash => {
                 // This server never restarts, so no other may crash after it.
                 self.next_crash_ms = u64::MAX;
                 vec![step(at, Action::Crash(server))]
             }
-            RandomAction::Cut => interval(self.partition(server, coordinator), Action::Heal(None)),
+            RandomAction::Partition => interval(self.partition(server, coordinator), Action::Heal(None)),
             RandomAction::Slow => {
                 let by = Tick::from_millis(1 + self.draw(20));
                 interval(Action::Slow(server, by), Action::Slow(server, Tick::ZERO))
             }
-            RandomAction::Copy => self.duplicate_last_like(until),
+            RandomAction::Duplicate => self.duplicate_last_like(until),
         }
     }
 

@@ -11,9 +11,8 @@ use faultline_model::scenario::{Step, parse_steps, write_steps};
 
 use crate::challenges::{Challenge, Failure, GUARANTEES, Scenario, by_name};
 use crate::error::ScriptError;
-use crate::javascript::Engine;
-use crate::program::{Language, Program};
-use crate::search::{Counterexample, SearchMethod, SearchResult, UNITS_PER_RUN};
+use crate::javascript::{Engine, JsCluster};
+use crate::search::{Counterexample, CounterexampleSearch, SearchMethod, SearchResult, UNITS_PER_RUN};
 use crate::transcript::Transcript;
 
 /// A request about a script.
@@ -39,7 +38,7 @@ pub enum Response {
 /// Serves requests and holds the running search. Requests to run a scenario do not interrupt it.
 #[derive(Default)]
 pub struct ScriptService {
-    search: Option<Box<dyn Job<Output = SearchResult>>>,
+    search: Option<CounterexampleSearch<JsCluster>>,
 }
 
 impl ScriptService {
@@ -47,18 +46,18 @@ impl ScriptService {
     pub fn handle(
         &mut self,
         challenge: &Challenge,
-        program: &Program,
+        source: &str,
         request: &Request,
         engine: Rc<dyn Engine>,
     ) -> Response {
-        let servers = match program.compile(challenge, engine) {
+        let servers = match JsCluster::new(source, challenge, engine) {
             Ok(servers) => servers,
             Err(error) => return Response::Error(error),
         };
         match request {
-            Request::Play(scenario) => Response::Run(servers.record(challenge, scenario).into()),
+            Request::Play(scenario) => Response::Run(Transcript::record(challenge, &servers, scenario).into()),
             Request::Search(first) => {
-                self.search = Some(servers.search(challenge, first.clone()));
+                self.search = Some(CounterexampleSearch::new(challenge, servers).with_initial_steps(first.clone()));
                 Response::Running(0)
             }
         }
@@ -79,60 +78,57 @@ impl ScriptService {
     /// Like [`handle`](Self::handle), with the request and response as text.
     pub fn handle_text(&mut self, text: &str, engine: Rc<dyn Engine>) -> String {
         match decode_request(text) {
-            Some((challenge, program, request)) => self.handle(&challenge, &program, &request, engine).to_text(),
+            Some((challenge, source, request)) => self.handle(&challenge, source, &request, engine).to_text(),
             None => Response::Error(ScriptError::new(0, "The request is malformed. Reload the page.")).to_text(),
         }
     }
 }
 
-/// Encodes a request as four parts on separate lines: the challenge and guarantee, the command, the language, and the
-/// source.
-pub fn encode_request(challenge: &Challenge, program: &Program, request: &Request) -> String {
+/// Encodes a request as three parts on separate lines: the challenge and guarantee, the command, and the source.
+pub fn encode_request(challenge: &Challenge, source: &str, request: &Request) -> String {
     let request = match request {
         Request::Play(Scenario { steps, seed }) => format!("play {seed} {}", write_steps(steps)),
-        Request::Search(first) => format!("hunt {}", write_steps(first)),
+        Request::Search(first) => format!("search {}", write_steps(first)),
     };
     let guarantee =
-        GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == challenge.promise).map_or("", |(word, ..)| word);
-    format!("{} {guarantee}\n{request}\n{}\n{}", challenge.name, program.language.marker(), program.source)
+        GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == challenge.guarantee).map_or("", |(word, ..)| word);
+    format!("{} {guarantee}\n{request}\n{source}", challenge.name)
 }
 
-fn decode_request(text: &str) -> Option<(Challenge, Program, Request)> {
-    let mut parts = text.splitn(4, '\n');
+fn decode_request(text: &str) -> Option<(Challenge, &str, Request)> {
+    let mut parts = text.splitn(3, '\n');
     let (name, guarantee) = parts.next()?.split_once(' ')?;
     let (_, guarantee, _) = GUARANTEES.iter().find(|(word, ..)| *word == guarantee)?;
     let challenge = by_name(name)?.with_guarantee(*guarantee);
     let request = parts.next()?;
-    let program = Program { language: Language::from_marker(parts.next()?)?, source: parts.next()?.to_owned() };
+    let source = parts.next()?;
     let request = match request.strip_prefix("play ") {
         Some(scenario) => {
             let (seed, steps) = scenario.split_once(' ')?;
             Request::Play(Scenario { steps: parse_steps(steps).0, seed: seed.parse().ok()? })
         }
-        None => Request::Search(parse_steps(request.strip_prefix("hunt ")?).0),
+        None => Request::Search(parse_steps(request.strip_prefix("search ")?).0),
     };
-    Some((challenge, program, request))
+    Some((challenge, source, request))
 }
 
 /// The prefix of a progress response.
-pub const RUNNING_PREFIX: &str = "underway ";
+const RUNNING_PREFIX: &str = "underway ";
 
 impl Response {
     /// Encodes the response.
     pub fn to_text(&self) -> String {
         match self {
-            Response::Error(ScriptError { line, text }) => format!("fault {line} {text}"),
+            Response::Error(ScriptError { line, text }) => format!("error {line} {text}"),
             Response::Run(transcript) => transcript.to_text(),
             Response::Running(permille) => format!("{RUNNING_PREFIX}{permille}"),
-            Response::SearchDone(SearchResult { found, n_runs, n_steps }) => {
-                let mut text = format!("hunted {n_runs} {n_steps}");
-                if let Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, how: method }) =
-                    found
-                {
+            Response::SearchDone(SearchResult { found, n_runs }) => {
+                let mut text = format!("searched {n_runs}");
+                if let Some(Counterexample { scenario: Scenario { steps, seed }, failure, method }) = found {
                     let failure = match failure {
                         Failure::Program(error) => format!("{} {}", error.line, error.text),
                         Failure::Storm => "storm ".to_owned(),
-                        Failure::Broken(sentence) => format!("violation {sentence}"),
+                        Failure::Violated(sentence) => format!("violation {sentence}"),
                     };
                     let _ = write!(text, " {} {seed}\n{}\n{failure}", *method as u8, write_steps(steps));
                 }
@@ -146,11 +142,11 @@ impl Response {
         if let Some(permille) = text.strip_prefix(RUNNING_PREFIX) {
             return Some(Response::Running(permille.parse().ok()?));
         }
-        if let Some(error) = text.strip_prefix("fault ") {
+        if let Some(error) = text.strip_prefix("error ") {
             let (line, text) = error.split_once(' ')?;
             return Some(Response::Error(ScriptError::new(line.parse().ok()?, text)));
         }
-        if let Some(result) = text.strip_prefix("hunted ") {
+        if let Some(result) = text.strip_prefix("searched ") {
             return Some(Response::SearchDone(decode_search_result(result)?));
         }
         Some(Response::Run(Transcript::from_text(text)?.into()))
@@ -161,28 +157,27 @@ fn decode_search_result(text: &str) -> Option<SearchResult> {
     let mut lines = text.lines();
     let mut fields = lines.next()?.split(' ');
     let n_runs = fields.next()?.parse().ok()?;
-    let n_steps = fields.next()?.parse().ok()?;
     let Some(method) = fields.next() else {
-        return Some(SearchResult { found: None, n_runs, n_steps });
+        return Some(SearchResult { found: None, n_runs });
     };
 
-    let how = decode_method(method)?;
+    let method = decode_method(method)?;
     let seed = fields.next()?.parse().ok()?;
     let (steps, _) = parse_steps(lines.next()?);
-    let trouble = decode_failure(lines.next()?)?;
-    let found = Counterexample { scenario: Scenario { steps, seed }, trouble, how };
-    Some(SearchResult { found: Some(found), n_runs, n_steps })
+    let failure = decode_failure(lines.next()?)?;
+    let found = Counterexample { scenario: Scenario { steps, seed }, failure, method };
+    Some(SearchResult { found: Some(found), n_runs })
 }
 
 fn decode_method(text: &str) -> Option<SearchMethod> {
-    let methods = [SearchMethod::Shortest, SearchMethod::ByLuck, SearchMethod::Prepared];
+    let methods = [SearchMethod::Shortest, SearchMethod::Random, SearchMethod::Prepared];
     methods.into_iter().find(|method| (*method as u8).to_string() == text)
 }
 
 fn decode_failure(text: &str) -> Option<Failure> {
     Some(match text.split_once(' ')? {
         ("storm", _) => Failure::Storm,
-        ("violation", sentence) => Failure::Broken(sentence.into()),
+        ("violation", sentence) => Failure::Violated(sentence.into()),
         (line, text) => Failure::Program(ScriptError::new(line.parse().ok()?, text)),
     })
 }

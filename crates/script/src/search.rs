@@ -11,8 +11,6 @@ use faultline_model::world::run_until;
 
 use crate::challenges::{Challenge, Checkable, CheckedRun, Failure, Scenario};
 use crate::random_runs;
-pub use crate::random_runs::RandomAction;
-use crate::runtime::ScriptedCluster;
 
 /// The bounds on the number of random runs.
 const RANDOM_RUNS_MIN: u32 = 20;
@@ -29,8 +27,6 @@ pub struct SearchResult {
     pub found: Option<Counterexample>,
     /// The number of runs tried.
     pub n_runs: u32,
-    /// Always 0, because the search is not exhaustive up to any number of steps.
-    pub n_steps: u8,
 }
 
 /// A run that fails.
@@ -38,11 +34,9 @@ pub struct SearchResult {
 pub struct Counterexample {
     pub scenario: Scenario,
     /// The failure that the run shows.
-    #[doc(alias = "failure")]
-    pub trouble: Failure,
+    pub failure: Failure,
     /// The method that found the run.
-    #[doc(alias = "method")]
-    pub how: SearchMethod,
+    pub method: SearchMethod,
 }
 
 /// The method that found a counterexample.
@@ -51,14 +45,13 @@ pub enum SearchMethod {
     /// The fault-free run, so no counterexample has fewer faults.
     Shortest,
     /// Random testing, followed by shrinking.
-    #[doc(alias = "random")]
-    ByLuck,
+    Random,
     /// A prepared run, from a teacher or from the challenge.
     Prepared,
 }
 
 /// A counterexample search as an interruptible [`Job`].
-pub struct CounterexampleSearch<P: Checkable = ScriptedCluster> {
+pub struct CounterexampleSearch<P: Checkable> {
     challenge: Challenge,
     servers: P,
     /// The runs to try after the fault-free one: a teacher's, and then the challenge's own.
@@ -88,7 +81,7 @@ impl<P: Checkable> CounterexampleSearch<P> {
         let challenge = &self.challenge;
         let servers = &self.servers;
         self.n_runs += 1;
-        let (scenario, how) = if self.n_runs == 1 {
+        let (scenario, method) = if self.n_runs == 1 {
             (challenge.happy_path(), SearchMethod::Shortest)
         } else if !self.initial_steps.is_empty() {
             (Scenario { steps: std::mem::take(&mut self.initial_steps), seed: 0 }, SearchMethod::Prepared)
@@ -98,8 +91,8 @@ impl<P: Checkable> CounterexampleSearch<P> {
             self.n_random += 1;
             return random_counterexample(challenge, servers, self.n_random, &mut self.work);
         };
-        let trouble = challenge.run_scenario(servers, &scenario).trouble?;
-        Some(Counterexample { scenario, trouble, how })
+        let failure = challenge.run_scenario(servers, &scenario).failure?;
+        Some(Counterexample { scenario, failure, method })
     }
 }
 
@@ -110,7 +103,7 @@ impl<P: Checkable> Job for CounterexampleSearch<P> {
         for _ in 0..(units / UNITS_PER_RUN).max(1) {
             let found = self.try_next();
             if found.is_some() || self.done_permille() == 1_000 {
-                return Some(SearchResult { found, n_runs: self.n_runs, n_steps: 0 });
+                return Some(SearchResult { found, n_runs: self.n_runs });
             }
         }
         None
@@ -124,12 +117,7 @@ impl<P: Checkable> Job for CounterexampleSearch<P> {
     }
 }
 
-/// Runs the random run with this number. If it fails, returns it shrunk as far as possible.
-pub fn try_random_run<P: Checkable>(challenge: &Challenge, servers: &P, number: u32) -> Option<Scenario> {
-    random_counterexample(challenge, servers, number, &mut 0).map(|found| found.scenario)
-}
-
-/// Like [`try_random_run`], and adds the run's cost to `work`.
+/// Runs the random run with this number, and adds its cost to `work`. If it fails, returns it shrunk as far as possible.
 fn random_counterexample<P: Checkable>(
     challenge: &Challenge,
     servers: &P,
@@ -157,14 +145,14 @@ fn try_groups<P: Checkable>(
     work: &mut u32,
 ) -> Option<Counterexample> {
     let scenario = build_scenario(challenge, servers, groups, seed);
-    let CheckedRun { run, trouble, .. } = challenge.run_scenario(servers, &scenario);
+    let CheckedRun { run, failure, .. } = challenge.run_scenario(servers, &scenario);
     let n_calls: u32 = run.replicas.iter().map(|(server, _)| P::n_calls(server)).sum();
     *work += run.trace.journeys.len() as u32 + n_calls;
-    Some(Counterexample { scenario, trouble: trouble?, how: SearchMethod::ByLuck })
+    Some(Counterexample { scenario, failure: failure?, method: SearchMethod::Random })
 }
 
 fn is_violation(found: &Counterexample) -> bool {
-    matches!(found.trouble, Failure::Broken(_))
+    matches!(found.failure, Failure::Violated(_))
 }
 
 /// Simplifies `found`, the run of `groups`, as long as it violates a guarantee: first its network, then its steps.

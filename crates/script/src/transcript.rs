@@ -1,8 +1,8 @@
 //! A serialisable transcript of a scripted run, which the worker sends to the page.
 //!
-//! The page's chunk does not contain the simulator or an interpreter. The transcript has the run ([`RecordedRun`]), each change of a
-//! server's state, and any failure. It implements `Recording`, so every lab's visualisation can show it. Times are in
-//! microseconds.
+//! The page's chunk does not contain the simulator or a JavaScript engine. The transcript has the run
+//! ([`RecordedRun`]), each change of a server's state, and any failure. It implements `Recording`, so every lab's
+//! visualisation can show it. Times are in microseconds.
 
 use std::fmt::Write;
 use std::str::FromStr;
@@ -54,7 +54,7 @@ impl Transcript {
     pub fn record<P: Checkable>(challenge: &Challenge, servers: &P, scenario: &Scenario) -> Transcript {
         let checked = challenge.run_scenario(servers, scenario);
         let trace = &checked.run.trace;
-        let is_aborted = matches!(checked.trouble, Some(Failure::Program(_) | Failure::Storm));
+        let is_aborted = matches!(checked.failure, Some(Failure::Program(_) | Failure::Storm));
         let setup = challenge.setup(&Scenario { steps: trace.steps.clone(), seed: scenario.seed });
         let failure_of = |check: fn(&Challenge, &P) -> Result<(), Failure>| {
             (!is_aborted).then(|| check(challenge, servers).err())?.map(|failure| failure.to_string())
@@ -62,15 +62,15 @@ impl Transcript {
         Transcript {
             run: RecordedRun::from_trace(trace),
             states: record_states(servers, &setup, &trace.events),
-            failure: checked.trouble.as_ref().map(|failure| match failure {
+            failure: checked.failure.as_ref().map(|failure| match failure {
                 Failure::Program(error) => (error.line, error.text.clone()),
                 other => (0, other.to_string()),
             }),
-            anomalies: challenge.anomalies(servers, &checked),
+            anomalies: challenge.anomalies(&checked),
             happy_path_failure: failure_of(Challenge::check_happy_path),
             availability_failure: failure_of(Challenge::check_availability),
             is_aborted,
-            violations: checked.wrong,
+            violations: checked.violations,
         }
     }
 
@@ -243,25 +243,5 @@ impl Recording for Transcript {
 
     fn fingerprint(&self) -> String {
         self.run.fingerprint()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::challenges::CHALLENGES;
-    use faultline_model::scenario::parse_steps;
-
-    #[test]
-    fn transcripts_round_trip_through_text() {
-        for challenge in CHALLENGES.iter().filter(|challenge| !challenge.starter.is_empty()) {
-            let servers = challenge.servers(challenge.starter).expect("the script compiles");
-            let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 0 };
-            let transcript = Transcript::record(challenge, &servers, &scenario);
-            let parsed = Transcript::from_text(&transcript.to_text()).expect("a valid transcript");
-            assert_eq!(parsed, transcript, "{}", challenge.name);
-            let trace = challenge.run_scenario(&servers, &scenario).run.trace;
-            assert_eq!((parsed.fingerprint(), parsed.story()), (trace.fingerprint(), trace.story()));
-        }
     }
 }

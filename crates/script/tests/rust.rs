@@ -39,7 +39,8 @@ fn check(module: &str, servers: &impl Checkable) -> Result<u32, CheckError> {
 #[test]
 fn starters_pass_the_fault_free_run_and_have_a_counterexample() {
     let results = check_starters();
-    assert_eq!(results.len(), CHALLENGES.iter().filter(|challenge| !challenge.starter.is_empty()).count());
+    let names: Vec<String> = results.iter().map(|(module, _)| module.replace('_', "-")).collect();
+    assert!(CHALLENGES[..8].iter().map(|challenge| challenge.name).eq(&names), "{names:?}");
     for (module, results) in results {
         let message = format!("{:?}", results.expect_err(module));
         assert!(message.starts_with("this run breaks it:\n") && !message.contains("timed out"), "{module}: {message}");
@@ -53,7 +54,7 @@ fn later_starters_solve_earlier_challenges() {
     assert!(check("read_from_two", &back_in_time::Mine).is_ok(), "it reads from two");
     let one_leader = by_name("one-leader").expect("a challenge");
     let checked = one_leader.play(&vote_only_once::Mine, one_leader.breaking_steps()).expect("these are steps");
-    assert_eq!(checked.trouble, None, "it numbers the elections, but forgets them in a crash");
+    assert_eq!(checked.failure, None, "it numbers the elections, but forgets them in a crash");
 }
 
 /// The model's Raft is an independent implementation, so it guards against false alarms.
@@ -61,7 +62,8 @@ fn later_starters_solve_earlier_challenges() {
 fn the_models_raft_passes_and_fails_without_a_safety_rule() {
     let challenge = by_name("raft").expect("a challenge");
     challenge.check(&Raft::new(5)).unwrap();
-    // No run of the search lets a client see this implementation break the commit rule. `programs.rs` covers that rule.
+    // No run of the search lets a client see this implementation break the commit rule. The tests of
+    // `faultline-quickjs` cover that rule.
     for rule in SafetyRule::ALL.into_iter().filter(|rule| *rule != SafetyRule::OwnTerm) {
         let broken = Raft { rules: SafetyRules::without(rule), ..Raft::new(5) };
         assert!(challenge.check(&broken).is_err(), "{rule:?}");

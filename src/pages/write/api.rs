@@ -96,7 +96,6 @@ pub fn completions() -> String {
 #[cfg(test)]
 mod tests {
     use faultline_script::challenges::CHALLENGES;
-    use faultline_script::program::Program;
 
     use super::super::run::record_natively;
     use super::*;
@@ -104,11 +103,11 @@ mod tests {
     #[test]
     fn every_documented_global_exists_and_every_suggested_one_is_documented() {
         let globals: Vec<&str> = entries().skip(SECTIONS[0].1.len()).map(|(signature, _)| name(signature)).collect();
-        let program = Program::javascript(format!("function start() {{ [{}] }}", globals.join(", ")));
+        let program = format!("function start() {{ [{}] }}", globals.join(", "));
         let transcript = record_natively(&CHALLENGES[0], &program, &CHALLENGES[0].happy_path()).expect("it compiles");
         assert!(!transcript.is_aborted, "{:?}", transcript.failure);
-        for word in CHALLENGES.iter().flat_map(|challenge| challenge.words) {
-            assert!(entries().any(|(signature, _)| name(signature) == *word), "{word}");
+        for feature in CHALLENGES.iter().flat_map(|challenge| challenge.features) {
+            assert!(entries().any(|(signature, _)| name(signature) == *feature), "{feature}");
         }
     }
 }

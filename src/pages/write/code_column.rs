@@ -1,7 +1,6 @@
 //! The page's first column: the editor, the search and its results.
 
 use faultline_script::ScriptError;
-use faultline_script::program::Program;
 use yew::prelude::*;
 
 use super::editor::Editor;
@@ -11,6 +10,7 @@ use super::storage::TaskStore;
 use super::{edits, help, search, strings, versions};
 use crate::platform::embed;
 use crate::platform::query::QUERY_MAX;
+use crate::study::programs::Program;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
 use crate::viz::playback::Playhead;
@@ -31,7 +31,8 @@ pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, 
             { why_unsaved(state).map_or_else(placeholder, |why| notice("Your changes are not saved", paragraph(why))) }
             { store.note.get().map_or_else(placeholder, |note| notice(strings::OTHER_TAB, paragraph(note))) }
             <p class="actions">
-                <button type="button" class="primary" onclick={search::on_toggle(state, playhead.on_run())}>
+                <button type="button" class="primary" disabled={params.program.needs_rewrite}
+                    onclick={search::on_toggle(state, playhead.on_run())}>
                     { dynamic_text(if state.is_searching() { strings::STOP } else { strings::SEARCH }) }
                 </button>
                 { help::reset_buttons(params, &saved, &replace) }

@@ -2,20 +2,20 @@
 
 use faultline_model::scenario::Step;
 use faultline_script::challenges::Scenario;
-use faultline_script::program::Program;
 use yew::prelude::*;
 
 use super::state::EditorState;
 use super::storage::TaskStore;
+use crate::study::programs::Program;
 
 /// Shows what the user types, and saves it immediately unless the program came from a link.
 pub fn on_input(state: &EditorState) -> Callback<String> {
-    let language = state.params.program.language;
+    let needs_rewrite = state.params.program.needs_rewrite;
     let is_from_link = *state.is_from_link;
     let store = state.store();
     let state = state.clone();
     Callback::from(move |source| {
-        let program = Program { language, source };
+        let program = Program { source, needs_rewrite };
         if !is_from_link {
             store.edit(program.clone());
         }

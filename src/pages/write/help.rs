@@ -1,12 +1,11 @@
 //! Help for the protocol editor: the API reference, hint and solution, and the controls that replace the program.
 
 use faultline_script::challenges::Challenge;
-use faultline_script::program::{Language, Program};
 use yew::prelude::*;
 
 use super::params::EditorParams;
 use super::{api, strings};
-use crate::study::programs::SavedProgram;
+use crate::study::programs::{Program, SavedProgram};
 use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// Renders a button that replaces the program.
@@ -28,7 +27,7 @@ pub fn reset_buttons(params: &EditorParams, saved: &SavedProgram, replace: &Call
 
 /// Renders the notes above the editor. `own` is the user's saved program, if the page shows one from a link instead.
 pub fn program_notes(params: &EditorParams, own: Option<Program>, replace: &Callback<Program>) -> Html {
-    let Program { language, source } = &params.program;
+    let Program { source, needs_rewrite } = &params.program;
     html! {
         <div class="program-notes">
             { for own.map(|own| html! {
@@ -38,9 +37,9 @@ pub fn program_notes(params: &EditorParams, own: Option<Program>, replace: &Call
                     { replace_button(strings::ADOPT, params.program.clone(), replace) }
                 </p>
             }) }
-            { for (*language == Language::Legacy).then(|| html! {
-                <p key="legacy">
-                    { strings::LEGACY }{ " " }{ replace_button(strings::TO_JAVASCRIPT, Program::javascript(source), replace) }
+            { for needs_rewrite.then(|| html! {
+                <p key="rewrite" data-announce="">
+                    { strings::NEEDS_REWRITE }{ " " }{ replace_button(strings::REWRITTEN, Program::new(source), replace) }
                 </p>
             }) }
         </div>
@@ -60,8 +59,8 @@ pub fn help(params: &EditorParams, replace: &Callback<Program>) -> Html {
                 </details>
                 <details class="solution" key={format!("solution {}", challenge.name)}>
                     <summary>{ strings::SOLUTION }</summary>
-                    <pre tabindex="0"><code>{ challenge.js_solution }</code></pre>
-                    { replace_button(strings::RUN_SOLUTION, Program::javascript(challenge.js_solution), replace) }
+                    <pre tabindex="0"><code>{ challenge.solution }</code></pre>
+                    { replace_button(strings::RUN_SOLUTION, Program::new(challenge.solution), replace) }
                 </details>
             } else {
                 { placeholder() }
@@ -79,7 +78,7 @@ pub fn help(params: &EditorParams, replace: &Callback<Program>) -> Html {
 
 /// Renders the part of the API reference that a challenge needs.
 fn needed_functions(challenge: &Challenge) -> Html {
-    let needed = api::entries().filter(|(signature, _)| challenge.words.contains(&api::name(signature)));
+    let needed = api::entries().filter(|(signature, _)| challenge.features.contains(&api::name(signature)));
     html! {
         <div class="needed">
             <h3>{ strings::NEEDED }</h3>

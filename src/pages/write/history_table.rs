@@ -195,6 +195,7 @@ mod tests {
     use faultline_model::scenario::parse_steps;
     use faultline_script::challenges::{Scenario, by_name};
 
+    use super::super::run::record_natively;
     use super::*;
 
     /// Asserts that the table has the `expected` cells at time `at`, when a challenge's starter program runs its known
@@ -202,8 +203,8 @@ mod tests {
     fn check(challenge: &str, at: Tick, expected: &[(OpStatus, &str)]) {
         let challenge = by_name(challenge).expect("the challenge exists");
         let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 0 };
-        let cluster = challenge.servers(challenge.starter).expect("the starter program parses");
-        let cells = history_cells(&Transcript::record(challenge, &cluster, &scenario), at);
+        let transcript = record_natively(challenge, challenge.starter, &scenario).expect("the starter compiles");
+        let cells = history_cells(&transcript, at);
         for (status, sentence) in expected {
             let is_present = cells.iter().any(|cell| cell.status == *status && cell.sentence == *sentence);
             assert!(is_present, "{}: {sentence} in {cells:#?}", challenge.name);

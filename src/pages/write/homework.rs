@@ -39,7 +39,7 @@ impl HomeworkOptions {
         let question = self.question.as_ref().map(|question| question.trim().to_owned());
         task.question = question.filter(|question| !question.is_empty() && question != task.challenge.question);
         let starter = Some(&params.program).filter(|program| self.has_program && !task.is_starter(program));
-        task.starter = starter.cloned();
+        task.starter = starter.map(|program| program.source.clone());
         if self.has_run {
             task.run = params.scenario.steps.clone();
         }
@@ -116,10 +116,10 @@ fn package_file(standard: &str, challenge: &Challenge) -> String {
 fn guarantee_select(challenge: &Challenge, task: &Task, on_change: Callback<String>) -> Html {
     let supported = GUARANTEES.iter().filter(|(_, guarantee, _)| challenge.supports_guarantee(*guarantee));
     let choices = supported.map(|(slug, guarantee, goal)| {
-        let goal = if *guarantee == challenge.promise { challenge.goal } else { goal };
+        let goal = if *guarantee == challenge.guarantee { challenge.goal } else { goal };
         ((*slug).to_owned(), goal.to_owned())
     });
-    let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.promise);
+    let selected = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == task.challenge.guarantee);
     select("Guarantee to check", choices.collect(), selected.map_or("", |(slug, ..)| slug), on_change)
 }
 

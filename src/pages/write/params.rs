@@ -6,21 +6,22 @@
 //!   &say=…&starter=…                a teacher's question and starter program
 //!   &promise=one-copy&run=…         the guarantee to check, and a scenario that the program must pass
 //! &p=function write…                the user's program
-//!   &language=js&starter_language=js  their languages; without a marker, the legacy language
+//!   &language=js                    or `legacy`, for a saved program that needs a rewrite
 //! &seed=7&do=0 write c0 r0 x=1      the scenario being displayed
 //! ```
 
+use faultline_model::prng::Fnv1a;
 use faultline_model::scenario::{Step, parse_steps, write_steps};
 use faultline_script::challenges::{CHALLENGES, Challenge, GUARANTEES, Scenario, by_name};
-use faultline_script::program::{Language, Program};
 
 use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
 use crate::platform::query_values::step_error_message;
+use crate::study::programs::Program;
 
-const KEYS: [&str; 10] = ["c", "say", "starter", "promise", "run", "p", "seed", "do", "language", "starter_language"];
-/// The keys of a program's source and language.
-const PROGRAM_KEYS: [&str; 2] = ["p", "language"];
-const STARTER_KEYS: [&str; 2] = ["starter", "starter_language"];
+const KEYS: [&str; 9] = ["c", "say", "starter", "promise", "run", "p", "language", "seed", "do"];
+/// The values of `language` and `starter_language`.
+const JAVASCRIPT: &str = "js";
+const OLD_LANGUAGE: &str = "legacy";
 /// The `<faultline-lab>` attribute that names the challenge, accepted as an alias of `c`.
 const ELEMENT_KEY: &str = "write";
 /// Maximum length of a teacher's question, in characters.
@@ -34,7 +35,7 @@ pub struct Task {
     /// The teacher's wording of the question.
     pub question: Option<String>,
     /// The teacher's starter program.
-    pub starter: Option<Program>,
+    pub starter: Option<String>,
     /// The teacher's scenario, which the program must pass.
     pub run: Vec<Step>,
 }
@@ -60,22 +61,12 @@ impl Task {
 
     /// Returns the teacher's starter program, or else the challenge's.
     pub fn starter(&self) -> Program {
-        self.starter.clone().unwrap_or_else(|| Program::javascript(self.challenge.js_starter))
+        Program::new(self.starter.as_deref().unwrap_or(self.challenge.starter))
     }
 
-    /// Returns whether a program is the task's unchanged starter, in either language.
+    /// Returns whether a program is the task's unchanged starter.
     pub fn is_starter(&self, program: &Program) -> bool {
-        *program == self.starter() || self.starter.is_none() && *program == Program::legacy(self.challenge.starter)
-    }
-
-    /// Returns the language of a program without a marker: that of the teacher's starter, and otherwise the legacy
-    /// language, unless the challenge never had it.
-    fn unmarked_language(&self) -> Language {
-        match &self.starter {
-            Some(starter) => starter.language,
-            None if self.challenge.starter.is_empty() => Language::JavaScript,
-            None => Language::Legacy,
-        }
+        program.source == self.starter().source
     }
 
     /// Returns whether a teacher customised the task, in which case the built-in hint and solution may not apply.
@@ -85,23 +76,24 @@ impl Task {
 
     /// Returns the guarantee's query value if it differs from the challenge's default.
     fn custom_guarantee(&self) -> Option<&'static str> {
-        let original = by_name(self.challenge.name).map(|challenge| challenge.promise);
-        if original == Some(self.challenge.promise) {
+        let original = by_name(self.challenge.name).map(|challenge| challenge.guarantee);
+        if original == Some(self.challenge.guarantee) {
             return None;
         }
-        let (slug, ..) = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == self.challenge.promise)?;
+        let (slug, ..) = GUARANTEES.iter().find(|(_, guarantee, _)| *guarantee == self.challenge.guarantee)?;
         Some(slug)
     }
 
-    /// Returns the task's query parameters.
-    fn pairs(&self) -> Vec<(&'static str, String)> {
+    /// Returns the task's query parameters. Only the ids depend on `starter_language`.
+    fn pairs(&self, starter_language: Option<&str>) -> Vec<(&'static str, String)> {
         let mut pairs = Vec::new();
         if self.challenge.name != CHALLENGES[0].name {
             pairs.push(("c", self.challenge.name.to_owned()));
         }
         pairs.extend(self.question.clone().map(|question| ("say", question)));
         if let Some(starter) = &self.starter {
-            push_program(&mut pairs, STARTER_KEYS, starter, Task::new(&self.challenge).unmarked_language());
+            pairs.push(("starter", starter.clone()));
+            pairs.extend(starter_language.map(|language| ("starter_language", language.to_owned())));
         }
         pairs.extend(self.custom_guarantee().map(|guarantee| ("promise", guarantee.to_owned())));
         if !self.run.is_empty() {
@@ -111,21 +103,24 @@ impl Task {
     }
 
     pub fn to_query(&self) -> String {
-        query::write(&self.pairs())
+        query::write(&self.pairs(None))
     }
 
     /// Returns a unique id for use in storage keys. It must stay stable across releases.
     pub fn id(&self) -> String {
-        let name = self.challenge.name;
-        if !self.is_custom() {
-            return name.to_owned();
-        }
-        // FNV-1a: short, and stable across compiler versions.
-        let hash = self
-            .to_query()
-            .bytes()
-            .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
-        format!("{name}.{hash:x}")
+        if self.is_custom() { self.hashed_id(Some(JAVASCRIPT)) } else { self.challenge.name.to_owned() }
+    }
+
+    /// Returns the ids under which work is saved if the task's link did not mark its starter as JavaScript.
+    pub fn former_ids(&self) -> [String; 2] {
+        let with_starter = Task { starter: Some(self.starter().source), ..self.clone() };
+        [None, Some(OLD_LANGUAGE)].map(|language| with_starter.hashed_id(language))
+    }
+
+    fn hashed_id(&self, starter_language: Option<&str>) -> String {
+        let mut hash = Fnv1a::default();
+        hash.bytes(query::write(&self.pairs(starter_language)).as_bytes());
+        format!("{}.{:x}", self.challenge.name, hash.value())
     }
 }
 
@@ -140,8 +135,10 @@ impl EditorParams {
         let mut query_params = QueryParams::parse(query);
         let task = read_task(&mut query_params);
         let mut params = EditorParams::new(task);
-        if let Some(program) = program(&mut query_params, PROGRAM_KEYS, params.task.unmarked_language()) {
-            params.program = program;
+        let needs_rewrite = names_old_language(&mut query_params, "language");
+        // A program that is too long is kept, and the editor reports its length.
+        if let Some(source) = query_params.take_text("p") {
+            params.program = Program { source, needs_rewrite };
         }
         params.scenario.seed = query_params.take("seed", 0, |text| {
             text.parse::<u32>()
@@ -157,9 +154,11 @@ impl EditorParams {
     /// Serialises the parameters, omitting defaults.
     pub fn to_query(&self) -> String {
         let EditorParams { task, program, scenario } = self;
-        let mut pairs = task.pairs();
+        let mut pairs = task.pairs(None);
         if *program != task.starter() {
-            push_program(&mut pairs, PROGRAM_KEYS, program, task.unmarked_language());
+            // An LMS package saves this query, and takes a program without a language for one in the old language.
+            let language = if program.needs_rewrite { OLD_LANGUAGE } else { JAVASCRIPT };
+            pairs.extend([("p", program.source.clone()), ("language", language.to_owned())]);
         }
         let initial = task.challenge.happy_path();
         if scenario.seed != initial.seed {
@@ -181,8 +180,10 @@ fn read_task(query_params: &mut QueryParams) -> Task {
     let question = query_params.take_text("say").filter(|question| !question.trim().is_empty());
     task.question = question.map(|question| question.chars().take(QUESTION_MAX).collect());
 
-    let starter = program(query_params, STARTER_KEYS, task.unmarked_language());
-    task.starter = starter.filter(|starter| !task.is_starter(starter));
+    task.starter = query_params.take_text("starter").filter(|starter| starter != task.challenge.starter);
+    if names_old_language(query_params, "starter_language") {
+        query_params.warn("starter_language", "this starter is in Faultline's old language; rewrite it in JavaScript");
+    }
 
     if let Some(slug) = query_params.take_text("promise") {
         match judged_by(&task.challenge, &slug) {
@@ -206,25 +207,11 @@ fn judged_by(challenge: &Challenge, slug: &str) -> Result<Challenge, String> {
     Err(format!("this challenge cannot be judged by `{}`; it can be by {}", truncate(slug), known.join(", ")))
 }
 
-/// Appends a program. JavaScript is always marked. The legacy language is marked only where it must be, because the ids
-/// of released tasks are hashes of their queries.
-fn push_program(
-    pairs: &mut Vec<(&'static str, String)>,
-    keys: [&'static str; 2],
-    program: &Program,
-    unmarked: Language,
-) {
-    pairs.push((keys[0], program.source.clone()));
-    if program.language == Language::JavaScript || program.language != unmarked {
-        pairs.push((keys[1], program.language.marker().to_owned()));
-    }
-}
-
-/// Consumes a program and its language. A program that is too long is kept, and the editor reports its length.
-fn program(query_params: &mut QueryParams, [key, language_key]: [&str; 2], unmarked: Language) -> Option<Program> {
-    let unknown = |marker: &str| format!("there is no language `{marker}`; use `js` or `legacy`");
-    let language = query_params.take_known(language_key, Language::from_marker, unknown).unwrap_or(unmarked);
-    Some(Program { language, source: query_params.take_text(key)? })
+/// Consumes a language, and returns whether it is the old one.
+fn names_old_language(query_params: &mut QueryParams, key: &str) -> bool {
+    let find = |name: &str| [JAVASCRIPT, OLD_LANGUAGE].into_iter().find(|known| *known == name);
+    let unknown = |name: &str| format!("programs are written in JavaScript, not `{name}`");
+    query_params.take_known(key, find, unknown) == Some(OLD_LANGUAGE)
 }
 
 /// Consumes a list of steps. Invalid steps are dropped with a warning.
@@ -247,6 +234,8 @@ mod tests {
     use faultline_model::checks::Property;
 
     use super::*;
+    use crate::study::programs::{ProgramTab, SavedProgram};
+    use crate::study::progress::fault_tests::FakeStorage;
 
     #[test]
     fn query_omits_default_values() {
@@ -255,25 +244,32 @@ mod tests {
             let query = if *challenge == CHALLENGES[0] { String::new() } else { format!("c={}", challenge.name) };
             assert_eq!(first.to_query(), query);
             let scenario = Scenario { steps: parse_steps(challenge.breaking_steps()).0, seed: 7 };
-            let params = EditorParams { program: Program::javascript(challenge.js_solution), scenario, ..first };
+            let params = EditorParams { program: Program::new(challenge.solution), scenario, ..first };
             assert_eq!(EditorParams::from_query(&params.to_query()), (params, Vec::new()));
         }
     }
 
     #[test]
-    fn a_custom_task_round_trips_and_has_a_stable_id() {
+    fn a_custom_task_round_trips_and_finds_its_saved_programs() {
         let mut task = Task::new(&CHALLENGES[2]);
         assert_eq!((task.is_custom(), task.id().as_str()), (false, "wait-for-two"));
         task.challenge = task.challenge.with_guarantee(Property::Converged);
         assert!(task.is_custom());
         task.question = Some("Does every server hear of it? <b>Try</b>".to_owned());
-        task.starter = Some(Program::legacy("function read(key) { reply(disk[key]) }"));
+        task.starter = Some("function read(key) { reply(disk[key]) }".to_owned());
         task.run = parse_steps("1 crash r0;5 restart r0").0;
         let params = EditorParams::new(task);
         let (parsed, warnings) = EditorParams::from_query(&params.to_query());
         assert_eq!((&parsed, warnings), (&params, Vec::new()));
-        assert_eq!(parsed.task.challenge.promise, Property::Converged);
-        assert_eq!(parsed.task.id(), "wait-for-two.b3d71e67069cb8b4", "saved programs are keyed by this id");
+        assert_eq!(parsed.task.challenge.guarantee, Property::Converged);
+        assert_eq!(parsed.task.id(), "wait-for-two.27a36d4952340a94", "saved programs are keyed by this id");
+
+        // The key under which a student's work is saved if the link's starter was in the old language.
+        let key = "faultline.write.wait-for-two.b3d71e67069cb8b4";
+        let disk = FakeStorage::with(&[(key, include_str!("../../../tests/saved/program-1.txt"))]);
+        let saved = ProgramTab::open(&disk.view(), parsed.task.id(), &parsed.task.former_ids()).saved;
+        assert!(saved.is_solved && saved.program.as_ref().is_some_and(|program| program.needs_rewrite));
+        assert_eq!(SavedProgram::read(&disk.view(), &parsed.task.id()), saved);
     }
 
     #[test]
@@ -287,25 +283,19 @@ mod tests {
     }
 
     #[test]
-    fn unmarked_programs_are_in_the_legacy_language() {
-        let (js, legacy) = (Language::JavaScript, Language::Legacy);
-        for (query, starter, program) in [
-            ("", js, js),
-            ("p=x", js, legacy),
-            ("p=x&language=js", js, js),
-            ("starter=x", legacy, legacy),
-            ("starter=x&p=y&language=js", legacy, js),
-            ("starter=x&starter_language=js&p=y", js, js),
-            ("starter=x&starter_language=js&p=y&language=legacy", js, legacy),
-            ("c=raft&starter=x&p=y", js, js),
+    fn a_program_is_javascript_unless_it_is_marked_as_old() {
+        for (query, needs_rewrite) in [
+            ("p=x", false),
+            ("p=x&language=js", false),
+            ("p=x&language=legacy", true),
+            ("starter=x", false),
+            ("starter=x&starter_language=js", false),
         ] {
             let (params, warnings) = EditorParams::from_query(query);
-            assert_eq!(
-                (params.task.starter().language, params.program.language, warnings),
-                (starter, program, Vec::new()),
-                "{query}"
-            );
+            let expected = Program { source: "x".to_owned(), needs_rewrite };
+            assert_eq!((&params.program, warnings), (&expected, Vec::new()), "{query}");
             assert_eq!(EditorParams::from_query(&params.to_query()).0, params, "{query}");
         }
+        assert_eq!(EditorParams::from_query("starter=x&starter_language=legacy").1[0].key, "starter_language");
     }
 }

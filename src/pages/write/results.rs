@@ -104,14 +104,14 @@ impl<'a> Results<'a> {
         match self.search {
             SearchState::Idle => self.advice(),
             SearchState::Running(permille) => html! {
-                <p key="hunt">
+                <p key="search">
                     { strings::SEARCHING }{ " " }
                     <progress max="1000" value={permille.to_string()} aria-label={strings::SEARCHING} />
                 </p>
             },
             SearchState::Finished(result) => {
                 let violation =
-                    result.found.as_ref().map(|found| strings::failure_message(0, &found.trouble.to_string()));
+                    result.found.as_ref().map(|found| strings::failure_message(0, &found.failure.to_string()));
                 self.search_outcome(strings::search_result(result), violation)
             }
         }
@@ -147,7 +147,7 @@ impl<'a> Results<'a> {
             return html! { <div key="next">{ paragraph(strings::FIX_ERROR) }</div> };
         }
         if transcript.failure.is_some() {
-            return html! { <div key="mend">{ self.fix_prompt() }</div> };
+            return html! { <div key="fix">{ self.fix_prompt() }</div> };
         }
 
         // With faults, the program now passes the counterexample that it failed before.

@@ -11,6 +11,7 @@ use super::DEBOUNCE_MS;
 use super::params::EditorParams;
 use super::run_view::ProgramRun;
 use super::state::EditorState;
+use super::worker_client::{OnResponse, ScriptWorker};
 use crate::viz::playback::{Playhead, use_playhead};
 
 /// State updated from the worker's responses.
@@ -62,7 +63,7 @@ pub fn use_worker_state(params: &EditorParams) -> WorkerState {
 /// Returns the run to show before the worker's first response. Prerendering computes the real one.
 fn initial_run(params: &EditorParams) -> ProgramRun {
     #[cfg(not(target_arch = "wasm32"))]
-    if let Ok(transcript) = record_natively(&params.task.challenge, &params.program, &params.scenario) {
+    if let Ok(transcript) = record_natively(&params.task.challenge, &params.program.source, &params.scenario) {
         return ProgramRun::new(transcript);
     }
     ProgramRun::new(Transcript::empty(params.task.challenge.n_servers))
@@ -71,10 +72,12 @@ fn initial_run(params: &EditorParams) -> ProgramRun {
 #[cfg(not(target_arch = "wasm32"))]
 pub fn record_natively(
     challenge: &faultline_script::challenges::Challenge,
-    program: &faultline_script::program::Program,
+    source: &str,
     scenario: &faultline_script::challenges::Scenario,
 ) -> Result<Transcript, ScriptError> {
-    Ok(program.compile(challenge, std::rc::Rc::new(faultline_quickjs::QuickJs::new()))?.record(challenge, scenario))
+    let engine = std::rc::Rc::new(faultline_quickjs::QuickJs::new());
+    let servers = faultline_script::javascript::JsCluster::new(source, challenge, engine)?;
+    Ok(Transcript::record(challenge, &servers, scenario))
 }
 
 #[hook]
@@ -84,7 +87,7 @@ pub fn use_run_playhead(worker_state: &WorkerState) -> Playhead {
     use_playhead(std::slice::from_ref(&worker_state.run.trace_index), *worker_state.at, &on_pause)
 }
 
-/// Runs the program in the worker, debounced while the user is typing.
+/// Runs the program in the worker, debounced while the user is typing. A program that needs a rewrite has an empty run.
 #[hook]
 pub fn use_run(state: &EditorState, worker_state: &WorkerState) {
     let last_params = use_mut_ref(|| None::<EditorParams>);
@@ -94,14 +97,24 @@ pub fn use_run(state: &EditorState, worker_state: &WorkerState) {
         let before = last_params.replace(Some(params.clone()));
         // A scenario change comes from a click, so it runs immediately.
         let is_typing = before.as_ref().is_some_and(|before| before.scenario == params.scenario);
-        let is_new_task = before.is_none_or(|before| before.task != params.task);
+        let is_new_task = before.is_none_or(|before| before.task != params.task || before.program.needs_rewrite);
 
-        let request = encode_request(&params.task.challenge, &params.program, &Request::Play(params.scenario.clone()));
+        let params = params.clone();
         let on_response = Callback::from(move |response| worker_state.receive(response, is_new_task));
         let delay_ms = if is_typing { DEBOUNCE_MS } else { 0 };
-        let is_long = false;
-        let timer = Timeout::new(delay_ms, move || worker.request(&request, is_long, on_response));
+        let timer = Timeout::new(delay_ms, move || request_run(&worker, params, on_response));
         // Dropping the timer cancels it, so a further edit postpones the run.
         move || drop(timer)
     });
+}
+
+fn request_run(worker: &ScriptWorker, EditorParams { task, program, scenario }: EditorParams, on_response: OnResponse) {
+    if program.needs_rewrite {
+        let empty = Transcript::empty(task.challenge.n_servers);
+        return on_response.emit(Some(Response::Run(empty.into())));
+    }
+
+    let request = encode_request(&task.challenge, &program.source, &Request::Play(scenario));
+    let is_long = false;
+    worker.request(&request, is_long, on_response);
 }

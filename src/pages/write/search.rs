@@ -17,7 +17,7 @@ pub fn on_toggle(state: &EditorState, on_found: Callback<()>) -> Callback<MouseE
 
         state.search.set(SearchState::Running(0));
         let EditorParams { task, program, .. } = &*state.params;
-        let request = encode_request(&task.challenge, program, &Request::Search(task.run.clone()));
+        let request = encode_request(&task.challenge, &program.source, &Request::Search(task.run.clone()));
         let is_long = true;
         state.worker.request(&request, is_long, on_response(&state, on_found.clone()));
     })

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use faultline_script::challenges::Scenario;
-use faultline_script::program::Program;
 use faultline_script::search::SearchResult;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
@@ -14,7 +13,7 @@ use super::worker_client::ScriptWorker;
 use crate::platform::embed;
 use crate::platform::navigation::Site;
 use crate::platform::query::QueryWarning;
-use crate::study::programs::SavedProgram;
+use crate::study::programs::{Program, SavedProgram};
 
 /// The page's initial state, from the URL and localStorage.
 pub struct InitialState {
@@ -31,7 +30,9 @@ impl InitialState {
         let store = Rc::new(TaskStore::open(&params.task));
         let has_program = params.program != params.task.starter();
         let is_from_link = has_program && store.has_other_work(&params.program);
-        if let Some(own) = store.saved().program.filter(|own| !has_program && !params.task.is_starter(own)) {
+        // Only the saved copy of a program reliably says whether it needs a rewrite.
+        let is_meant = |own: &Program| !has_program || own.source == params.program.source;
+        if let Some(own) = store.saved().program.filter(|own| is_meant(own) && !params.task.is_starter(own)) {
             params.program = own;
         }
         InitialState { params, warnings, store, is_from_link }

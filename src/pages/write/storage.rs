@@ -3,7 +3,6 @@
 use std::cell::{Cell, RefCell};
 
 use faultline_script::challenges::CHALLENGES;
-use faultline_script::program::Program;
 use yew::prelude::*;
 
 use super::params::Task;
@@ -11,7 +10,7 @@ use super::strings;
 use crate::platform::browser::IS_BROWSER;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::embed;
-use crate::study::programs::{ProgramTab, SavedProgram};
+use crate::study::programs::{Program, ProgramTab, SavedProgram};
 use crate::study::progress::storage::{LocalStorage, Storage};
 use crate::study::progress::storage_events::use_storage_listener;
 
@@ -49,7 +48,7 @@ pub struct TaskStore {
 
 impl TaskStore {
     pub fn open(task: &Task) -> TaskStore {
-        let tab = RefCell::new(ProgramTab::open(storage(), task.id()));
+        let tab = RefCell::new(ProgramTab::open(storage(), task.id(), &task.former_ids()));
         TaskStore { task: task.clone(), tab, note: Cell::new(None), n_switches: Cell::new(0) }
     }
 
@@ -66,7 +65,7 @@ impl TaskStore {
     pub fn has_other_work(&self, program: &Program) -> bool {
         let saved = self.saved();
         let current = saved.program.filter(|current| !self.task.is_starter(current));
-        current.or(saved.previous).is_some_and(|own| own != *program)
+        current.or(saved.previous).is_some_and(|own| own.source != program.source)
     }
 
     /// Saves what the user has typed.
@@ -76,7 +75,7 @@ impl TaskStore {
 
     /// Saves a different program, and keeps the user's own as the previous one.
     pub fn replace(&self, program: Program) {
-        let is_own_work = |own: &Program| !self.task.is_starter(own) && own.source != self.task.challenge.js_solution;
+        let is_own_work = |own: &Program| !self.task.is_starter(own) && own.source != self.task.challenge.solution;
         self.note_conflict(self.tab.borrow_mut().replace(storage(), program, &is_own_work));
     }
 

@@ -50,9 +50,9 @@ pub const VERSIONS: &str = "Other versions";
 pub const VERSIONS_HINT: &str = "These are your older programs, or came from another tab or a backup. If you open one, it swaps with your current program, so nothing is lost.";
 pub const OPEN_VERSION: &str = "Open this version";
 pub const DELETE_VERSION: &str = "Delete this version";
-pub const LEGACY: &str = "This program is in Faultline's older language, which only looks like JavaScript. For example, \
-                          a missing value counts as 0.";
-pub const TO_JAVASCRIPT: &str = "Run it as JavaScript";
+pub const NEEDS_REWRITE: &str = "This program is in Faultline’s old language, and must be rewritten in JavaScript before it \
+                                 can run. For example, a missing value is not 0: write disk[key]?.version ?? 0.";
+pub const REWRITTEN: &str = "I have rewritten it";
 
 pub const WRITE: &str = "Write a new value";
 pub const READ: &str = "Read";
@@ -100,10 +100,10 @@ pub fn failure_message(line: u16, text: &str) -> String {
 }
 
 /// Describes the result of a counterexample search, without the failure itself.
-pub fn search_result(SearchResult { found, n_runs, .. }: &SearchResult) -> String {
-    match found.as_ref().map(|counterexample| counterexample.how) {
+pub fn search_result(SearchResult { found, n_runs }: &SearchResult) -> String {
+    match found.as_ref().map(|counterexample| counterexample.method) {
         Some(SearchMethod::Shortest) => "The program fails even without faults.".to_owned(),
-        Some(SearchMethod::ByLuck) => "Random testing found a counterexample.".to_owned(),
+        Some(SearchMethod::Random) => "Random testing found a counterexample.".to_owned(),
         Some(SearchMethod::Prepared) => "The search found a counterexample.".to_owned(),
         None => {
             let runs = format_thousands((*n_runs).into());

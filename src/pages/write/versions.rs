@@ -1,9 +1,9 @@
 //! The list of a task's other versions: programs from another tab or a backup that differ from the current one.
 
-use faultline_script::program::Program;
 use yew::prelude::*;
 
 use super::strings;
+use crate::study::programs::Program;
 use crate::ui::widgets::{button, dynamic_text, hint, placeholder};
 
 /// Renders each version with its text, and the buttons that open and delete it.
@@ -30,7 +30,7 @@ fn version_entry(number: usize, version: &Program, on_open: &Callback<Program>, 
 
     html! {
         // Keyed by its text, so that a second click on Delete cannot land on the next version.
-        <details class="solution" key={format!("{} {}", version.language.marker(), version.source)}>
+        <details class="solution" key={format!("{} {}", version.needs_rewrite, version.source)}>
             <summary>{ dynamic_text(format!("Version {number}")) }</summary>
             <pre tabindex="0"><code>{ version.source.clone() }</code></pre>
             <p class="actions">

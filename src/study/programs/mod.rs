@@ -3,8 +3,10 @@
 //!
 //! The editor's undo history ends when it opens another challenge or another version, so undo cannot overwrite either.
 
+mod program;
 mod saved;
 mod tab;
 
+pub use program::Program;
 pub use saved::{KEY_PREFIX, SavedProgram, restore};
 pub use tab::ProgramTab;

@@ -10,12 +10,11 @@
 //!                                       …
 //! ```
 //!
-//! Format 2 holds JavaScript, and format 1 the legacy language. Each task has its own key, so two tabs on different
-//! tasks do not overwrite each other. A value written by a newer version is left untouched, and this version then uses
-//! a key ending in `.v2`.
+//! Format 2 holds JavaScript, and format 1 a program that [needs a rewrite](Program::needs_rewrite). Each task has its
+//! own key, so two tabs on different tasks do not overwrite each other. A value written by a newer version is left
+//! untouched, and this version then uses a key ending in `.v2`.
 
-use faultline_script::program::{Language, Program};
-
+use super::Program;
 use crate::platform::browser::storage::StorageError;
 use crate::study::progress::storage::Storage;
 
@@ -24,7 +23,7 @@ pub const KEY_PREFIX: &str = "faultline.write.";
 const OTHER_INFIX: &str = ".other.";
 const PREVIOUS_SUFFIX: &str = ".before";
 const HEADER: &str = "faultline-program,";
-const LEGACY_VERSION: &str = "1";
+const OLD_LANGUAGE_VERSION: &str = "1";
 const VERSION: &str = "2";
 const SOLVED: &str = "solved";
 
@@ -91,15 +90,39 @@ pub fn restore(storage: &dyn Storage, key: &str, text: &str) -> Result<Option<bo
 
     let (program, is_solved) = parse(text);
     let mut saved = SavedProgram::read(storage, id);
-    let is_new = program.is_some_and(|program| add_from_backup(&mut saved, program, suffix));
+    let is_new = program.is_some_and(|program| merge(&mut saved, program, suffix));
     saved.is_solved |= is_solved;
     saved.write(storage, id)?;
     Ok(Some(is_new))
 }
 
-/// Adds a program whose key in the backup ends in `suffix`. Returns whether it was new.
-fn add_from_backup(saved: &mut SavedProgram, program: Program, suffix: &str) -> bool {
-    // An empty editor takes the backup's current program, even if that is also an earlier version here.
+/// Moves everything that is saved under `former_id` to `id`. A program whose place is taken becomes one of the other
+/// versions.
+///
+/// # Errors
+/// Returns a `StorageError`. No stored program is lost in that case.
+pub(super) fn migrate(storage: &dyn Storage, former_id: &str, id: &str) -> Result<(), StorageError> {
+    let former = SavedProgram::read(storage, former_id);
+    if former == SavedProgram::default() {
+        return Ok(());
+    }
+
+    let mut saved = SavedProgram::read(storage, id);
+    saved.is_solved |= former.is_solved;
+    let current = former.program.map(|program| (program, ""));
+    let previous = former.previous.map(|program| (program, PREVIOUS_SUFFIX));
+    let others = former.others.into_iter().map(|program| (program, OTHER_INFIX));
+    for (program, suffix) in current.into_iter().chain(previous).chain(others) {
+        merge(&mut saved, program, suffix);
+    }
+
+    saved.write(storage, id)?;
+    SavedProgram::default().write(storage, former_id)
+}
+
+/// Adds a program that was stored under a key that ends in `suffix`. Returns whether it was new.
+fn merge(saved: &mut SavedProgram, program: Program, suffix: &str) -> bool {
+    // An empty editor takes the incoming current program, even if that is also an earlier version here.
     if suffix.is_empty() && saved.program.is_none() {
         saved.program = Some(program);
         return true;
@@ -130,11 +153,11 @@ fn parse(text: &str) -> (Option<Program>, bool) {
     match header.strip_prefix(HEADER) {
         Some(flags) => {
             let is_solved = flags.split(',').any(|flag| flag == SOLVED);
-            let language = if flags.starts_with(VERSION) { Language::JavaScript } else { Language::Legacy };
-            ((!program.is_empty()).then(|| Program { language, source: program.to_owned() }), is_solved)
+            let needs_rewrite = !flags.starts_with(VERSION);
+            ((!program.is_empty()).then(|| Program { source: program.to_owned(), needs_rewrite }), is_solved)
         }
-        // A value without a header is treated as a program.
-        None => (Some(Program::legacy(text)), false),
+        // A value without a header is a program in the old language.
+        None => (Some(Program { source: text.to_owned(), needs_rewrite: true }), false),
     }
 }
 
@@ -144,8 +167,8 @@ fn write(storage: &dyn Storage, key: &str, program: Option<&Program>, is_solved:
     match (program, is_solved) {
         (None, false) => storage.remove(&target_key),
         (program, _) => {
-            let Program { language, source } = program.cloned().unwrap_or_default();
-            let version = if language == Language::Legacy { LEGACY_VERSION } else { VERSION };
+            let Program { source, needs_rewrite } = program.cloned().unwrap_or_default();
+            let version = if needs_rewrite { OLD_LANGUAGE_VERSION } else { VERSION };
             storage.write(&target_key, &format!("{HEADER}{version}{flag}\n{source}"))
         }
     }
@@ -160,7 +183,7 @@ fn write_version(storage: &dyn Storage, key: &str, program: Option<&Program>) ->
 /// Returns whether a newer release wrote this value.
 fn is_newer(text: &str) -> bool {
     let version = text.strip_prefix(HEADER).and_then(|rest| rest.split([',', '\n']).next());
-    version.is_some_and(|version| version != VERSION && version != LEGACY_VERSION)
+    version.is_some_and(|version| version != VERSION && version != OLD_LANGUAGE_VERSION)
 }
 
 /// Returns `key`, or a versioned fallback key if a newer version has written to `key`.
@@ -174,10 +197,14 @@ mod tests {
     use super::*;
     use crate::study::progress::fault_tests::FakeStorage;
 
+    fn old(source: &str) -> Program {
+        Program { source: source.to_owned(), needs_rewrite: true }
+    }
+
     fn saved(program: &str, previous: Option<&str>, is_solved: bool) -> SavedProgram {
         SavedProgram {
-            program: Some(Program::javascript(program)),
-            previous: previous.map(Program::legacy),
+            program: Some(Program::new(program)),
+            previous: previous.map(old),
             others: Vec::new(),
             is_solved,
         }
@@ -201,12 +228,12 @@ mod tests {
 
     #[test]
     fn every_released_format_loads_whole() {
-        for (text, language) in [
-            (include_str!("../../../tests/saved/program-1.txt"), Language::Legacy),
-            (include_str!("../../../tests/saved/program-2.txt"), Language::JavaScript),
+        for (text, needs_rewrite) in [
+            (include_str!("../../../tests/saved/program-1.txt"), true),
+            (include_str!("../../../tests/saved/program-2.txt"), false),
         ] {
             let (_, source) = text.split_once('\n').expect("the first line is the header");
-            let program = Some(Program { language, source: source.to_owned() });
+            let program = Some(Program { source: source.to_owned(), needs_rewrite });
             let unsolved = text.replacen(",solved", "", 1);
             let disk =
                 FakeStorage::with(&[("faultline.write.a", text), ("faultline.write.a.before", unsolved.as_str())]);
@@ -218,26 +245,39 @@ mod tests {
 
     #[test]
     fn released_format_is_read_and_newer_versions_are_untouched() {
-        let old = FakeStorage::with(&[("faultline.write.a", "faultline-program,1,solved\nfunction read(key) { }\n")]);
-        let legacy = SavedProgram {
-            program: Some(Program::legacy("function read(key) { }\n")),
+        let disk = FakeStorage::with(&[("faultline.write.a", "faultline-program,1,solved\nfunction read(key) { }\n")]);
+        let expected = SavedProgram {
+            program: Some(old("function read(key) { }\n")),
             previous: None,
             others: Vec::new(),
             is_solved: true,
         };
-        assert_eq!(SavedProgram::read(&old.view(), "a"), legacy);
-        saved("mine", None, true).write(&old.view(), "a").expect("there is room");
-        assert!(old.dump().contains("faultline-program,2,solved\nmine"), "{}", old.dump());
+        assert_eq!(SavedProgram::read(&disk.view(), "a"), expected);
+        saved("mine", None, true).write(&disk.view(), "a").expect("there is room");
+        assert!(disk.dump().contains("faultline-program,2,solved\nmine"), "{}", disk.dump());
         let newer = FakeStorage::with(&[("faultline.write.a", "faultline-program,3,zipped\n###")]);
         assert_eq!(SavedProgram::read(&newer.view(), "a"), SavedProgram::default());
         saved("mine", None, false).write(&newer.view(), "a").expect("there is room");
         assert_eq!(SavedProgram::read(&newer.view(), "a"), saved("mine", None, false));
         assert!(newer.dump().contains("faultline-program,3,zipped\n###"), "{}", newer.dump());
         let headerless = FakeStorage::with(&[("faultline.write.a", "function read(key) {\n}")]);
-        assert_eq!(
-            SavedProgram::read(&headerless.view(), "a").program,
-            Some(Program::legacy("function read(key) {\n}"))
-        );
+        assert_eq!(SavedProgram::read(&headerless.view(), "a").program, Some(old("function read(key) {\n}")));
+    }
+
+    #[test]
+    fn migrating_moves_every_version_and_overwrites_nothing() {
+        let disk = FakeStorage::with(&[
+            ("faultline.write.a.1f", "faultline-program,1,solved\ncurrent"),
+            ("faultline.write.a.1f.before", "faultline-program,1\nprevious"),
+            ("faultline.write.a.1f.other.1", "faultline-program,2\nother"),
+            ("faultline.write.a.2e", "faultline-program,2\nhere"),
+        ]);
+        assert_eq!(migrate(&disk.view(), "a.1f", "a.2e"), Ok(()));
+
+        let others = vec![old("current"), Program::new("other")];
+        let expected = SavedProgram { others, ..saved("here", Some("previous"), true) };
+        assert_eq!(SavedProgram::read(&disk.view(), "a.2e"), expected);
+        assert!(!disk.dump().contains("a.1f"), "{}", disk.dump());
     }
 
     #[test]
@@ -259,8 +299,7 @@ mod tests {
         ] {
             assert_eq!(restore(&disk.view(), &format!("faultline.write.a.1f{suffix}"), text), Ok(is_new), "{text}");
         }
-        let expected =
-            SavedProgram { others: vec![Program::javascript("there")], ..saved("here", Some("older"), true) };
+        let expected = SavedProgram { others: vec![Program::new("there")], ..saved("here", Some("older"), true) };
         assert_eq!(SavedProgram::read(&disk.view(), "a.1f"), expected);
     }
 }

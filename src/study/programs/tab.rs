@@ -3,9 +3,8 @@
 //! Every change reads storage first. If another tab has saved a program that this tab has not shown, that program
 //! becomes one of the [other versions](SavedProgram::others) before it is overwritten.
 
-use faultline_script::program::Program;
-
-use super::SavedProgram;
+use super::saved::migrate;
+use super::{Program, SavedProgram};
 use crate::platform::browser::storage::StorageError;
 use crate::study::progress::storage::Storage;
 
@@ -24,8 +23,13 @@ pub struct ProgramTab {
 }
 
 impl ProgramTab {
-    /// Loads the task with this id.
-    pub fn open(storage: &dyn Storage, id: String) -> ProgramTab {
+    /// Loads the task with this id, together with the work that is saved under its `former_ids`.
+    pub fn open(storage: &dyn Storage, mut id: String, former_ids: &[String]) -> ProgramTab {
+        // If there is no room to move the work, it stays in use where it is.
+        if let Some(unmoved) = former_ids.iter().find(|former_id| migrate(storage, former_id, &id).is_err()) {
+            id.clone_from(unmoved);
+        }
+
         let saved = SavedProgram::read(storage, &id);
         ProgramTab { id, seen: saved.clone(), base: saved.program.clone(), saved, error: None }
     }
@@ -121,7 +125,7 @@ mod tests {
     use crate::study::progress::fault_tests::FakeStorage;
 
     fn js(source: &str) -> Program {
-        Program::javascript(source)
+        Program::new(source)
     }
 
     fn stored(disk: &FakeStorage) -> SavedProgram {
@@ -130,7 +134,7 @@ mod tests {
 
     /// Opens two tabs, writes in the second, and returns the first.
     fn older_tab(disk: &FakeStorage) -> ProgramTab {
-        let [older, mut newer] = [(); 2].map(|()| ProgramTab::open(&disk.view(), "a".to_owned()));
+        let [older, mut newer] = [(); 2].map(|()| ProgramTab::open(&disk.view(), "a".to_owned(), &[]));
         assert!(!newer.edit(&disk.view(), js("newer")));
         older
     }
@@ -173,7 +177,7 @@ mod tests {
     #[test]
     fn replacing_twice_keeps_both_programs() {
         let disk = FakeStorage::default();
-        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned());
+        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned(), &[]);
         let is_own = |program: &Program| program.source != "starter";
         for (typed, replacement) in [("mine", "solution"), ("tweaked solution", "starter")] {
             tab.edit(&disk.view(), js(typed));
@@ -200,9 +204,21 @@ mod tests {
     }
 
     #[test]
+    fn work_under_a_former_id_opens_even_if_there_is_no_room_to_move_it() {
+        let disk = FakeStorage::with(&[("faultline.write.former", "faultline-program,2\nmine")]);
+        let open = || ProgramTab::open(&disk.view(), "a".to_owned(), &["former".to_owned()]).saved.program;
+        disk.bytes_max.replace(Some(10));
+        assert_eq!((open(), stored(&disk).program), (Some(js("mine")), None));
+
+        disk.bytes_max.take();
+        assert_eq!(open(), Some(js("mine")));
+        assert_eq!(disk.dump(), "[faultline.write.a]\nfaultline-program,2\nmine");
+    }
+
+    #[test]
     fn without_storage_the_previous_program_stays_in_memory() {
         let disk = FakeStorage { is_blocked: true, ..FakeStorage::default() };
-        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned());
+        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned(), &[]);
         tab.edit(&disk.view(), js("mine"));
         assert!(!tab.replace(&disk.view(), js("starter"), &|_| true));
         assert_eq!(tab.saved.previous, Some(js("mine")));

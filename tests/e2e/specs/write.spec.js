@@ -5,8 +5,8 @@ import { expect, open, openOrigin, parameter, seedStorage, test } from "../suppo
 
 const read = (path) => readFileSync(new URL(`../../../crates/${path}`, import.meta.url), "utf8");
 const SOLUTION = read("script/challenges/1-solution.js");
-/** A legacy program that would throw as JavaScript, because it reads a field of a missing value. */
-const LEGACY = "function write(key, value) { disk[key] = { value }; reply(1) }\nfunction read(key) { reply(disk[key].value) }";
+/** A program in the old language that would throw as JavaScript, because it reads a field of a missing value. */
+const OLD = "function write(key, value) { disk[key] = { value }; reply(1) }\nfunction read(key) { reply(disk[key].value) }";
 
 /** Opens the page, and returns a function that sends its worker one request and resolves to the final response. */
 async function openWorker(page) {
@@ -24,7 +24,7 @@ async function openWorker(page) {
     );
 }
 
-const play = (source) => `one-leader one-leader\nplay 0 0 read c0 r0 x;100 heal\njs\n${source}`;
+const play = (source) => `one-leader one-leader\nplay 0 0 read c0 r0 x;100 heal\n${source}`;
 
 test("the search breaks the starter, and the solution passes", async ({ page }) => {
   const editor = protocolEditor(page);
@@ -58,7 +58,7 @@ test("the snippets give Node's results", async ({ page }) => {
 test("endless loops, recursion and allocation end with their message", async ({ page }) => {
   const ask = await openWorker(page);
   for (const { code, expected } of JSON.parse(read("quickjs/tests/bad-programs.json"))) {
-    const [, line, text] = /^(?:!|fault) (\d+) (.*)/m.exec(await ask(play(code)));
+    const [, line, text] = /^(?:!|error) (\d+) (.*)/m.exec(await ask(play(code)));
     expect.soft(`Line ${line}: ${text}`, code).toContain(expected);
   }
 });
@@ -69,7 +69,7 @@ test("the search tries the same runs as the native one", async ({ page }) => {
   const native = read("quickjs/tests/challenges.rs");
   for (const [number, name] of [[5, "back-in-time"], [10, "raft"]]) {
     const [, runs] = new RegExp(`${name}: passes (\\d+) runs`).exec(native);
-    expect(await ask(`${name} one-copy\nhunt \njs\n${read(`script/challenges/${number}-solution.js`)}`)).toBe(`1\nhunted ${runs} 0`);
+    expect(await ask(`${name} one-copy\nsearch \n${read(`script/challenges/${number}-solution.js`)}`)).toBe(`1\nsearched ${runs}`);
   }
 });
 
@@ -110,18 +110,23 @@ test("a program is saved, and neither starting again nor other people's links lo
   await expect.poll(editor.text).toBe(mine);
 });
 
-test("an unmarked program runs in the legacy language until the user converts it", async ({ page }) => {
+test("a saved program in the old language opens whole, and runs only once it is rewritten", async ({ page }) => {
   const editor = protocolEditor(page);
-  await seedStorage(page, "faultline.write.tell-the-others", `faultline-program,1\n${LEGACY}`);
-  for (const query of ["", `?p=${encodeURIComponent(LEGACY)}`]) {
+  const notice = page.getByText("must be rewritten in JavaScript");
+  await seedStorage(page, "faultline.write.tell-the-others", `faultline-program,1\n${OLD}`);
+  for (const query of [`?p=${encodeURIComponent(OLD)}`, ""]) {
     await open(page, `write/${query}`);
-    await expect.poll(editor.text).toBe(LEGACY);
-    await expect(editor.checks.first()).toContainText("x is 1 at A, and nothing at B");
+    await expect.poll(editor.text).toBe(OLD);
+    await expect(notice).toBeVisible();
+    await expect(editor.search).toBeDisabled();
+    await expect(editor.results).not.toContainText(/[✓✗]/);
   }
-  await editor.button("Run it as JavaScript").click();
+  await editor.button("I have rewritten it").click();
   await expect(editor.error).toContainText("cannot read property 'value' of undefined");
+  await expect(notice).toHaveCount(0);
   await editor.button("Restore my previous program").click();
   await expect(editor.error).toHaveCount(0);
+  await expect(notice).toBeVisible();
 });
 
 test("the editor completes the API, and Tab passes through, indents while editing, and leaves after Escape", async ({ page }) => {
@@ -166,7 +171,7 @@ test("the breaking run plays in view @phone-only", async ({ page }) => {
   await expect(page.getByRole("region", { name: "The run", exact: true }).locator("svg").first()).toBeInViewport({ ratio: 0.9 });
 });
 
-test("homework by link has the teacher's question and a marked starter", async ({ page, context }) => {
+test("homework by link has the teacher's question and starter", async ({ page, context }) => {
   const editor = protocolEditor(page);
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "write/?c=back-in-time");
@@ -181,7 +186,7 @@ test("homework by link has the teacher's question and a marked starter", async (
   await page.keyboard.press("Escape");
   const html = await page.evaluate(() => navigator.clipboard.readText());
   expect(html).toContain('<faultline-lab write="back-in-time" say="Why does &lt;b&gt;Cleo&lt;/b&gt; see the old value?"');
-  expect(html).toContain('starter_language="js"');
+  expect(html).toContain('starter="const read');
   await page.getByRole("link", { name: "Open it as they see it" }).click();
   await expect(page.getByRole("heading", { level: 2, name: "Why does <b>Cleo</b> see the old value?" })).toBeVisible();
   await expect(page.getByText("Show a solution")).toHaveCount(0);
@@ -191,12 +196,11 @@ test("homework by link has the teacher's question and a marked starter", async (
 test("a frame tells its host that a challenge is solved, and hides what it is asked to", async ({ page, baseURL }) => {
   await openOrigin(page);
   await page.setContent(`<iframe width="1000" height="900" title="Task"></iframe>`);
-  const legacySolution = encodeURIComponent(read("script/ladder/1-solution.js"));
   await page.evaluate((address) => {
     window.told = [];
     addEventListener("message", ({ data }) => data.type === "goal" && window.told.push(data));
     document.querySelector("iframe").src = address;
-  }, `${baseURL}write/?embed=1&c=tell-the-others&hide=solution&p=${legacySolution}`);
+  }, `${baseURL}write/?embed=1&c=tell-the-others&hide=solution&p=${encodeURIComponent(SOLUTION)}`);
   const frame = page.frameLocator("iframe");
   // The app has to start in the frame first, which can take longer than an assertion waits.
   await frame.locator("html[data-app=ready]").waitFor();

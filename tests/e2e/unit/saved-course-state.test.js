@@ -36,6 +36,13 @@ for (const [file, format, rest] of [
   });
 }
 
+test("only a program that was saved without a language opens as one in the old language", () => {
+  assert.equal(singleFormat.programQuery(PROGRAM), `${PROGRAM}&language=legacy`);
+  for (const query of ["c=raft", `${PROGRAM}&language=js`, `${PROGRAM}&language=legacy`]) {
+    assert.equal(singleFormat.programQuery(query), query);
+  }
+});
+
 test("an answer that was saved under a step's number moves to the step's id", () => {
   const story = { ...UNITS[0], isOwn: true, cards: [["b", true, "what-is-a"], ["new", true, null], ["a", true, "what-is-c"]] };
   for (const [file, item] of [["course-1.txt", story], ["course-2.txt", { units: [story] }]]) {

@@ -3,19 +3,12 @@
 use faultline_model::checks::Property;
 
 use super::{Challenge, FinalReads, GUARANTEES, N_SERVERS, Writers};
-use crate::search::RandomAction::*;
+use crate::random_runs::RandomAction::*;
 
-/// Includes a challenge's starter or solution in JavaScript.
-macro_rules! javascript {
+/// Includes a challenge's starter or solution.
+macro_rules! program {
     ($number:literal, $kind:literal) => {
         include_str!(concat!("../../challenges/", $number, "-", $kind, ".js"))
-    };
-}
-
-/// Includes a challenge's starter or solution in the legacy language.
-macro_rules! legacy {
-    ($number:literal, $kind:literal) => {
-        include_str!(concat!("../../ladder/", $number, "-", $kind, ".js"))
     };
 }
 
@@ -82,15 +75,13 @@ const DEFAULTS: Challenge = Challenge {
     question: "",
     goal: "",
     availability: "",
-    words: &[],
+    features: &[],
     hint: "",
     lesson: "",
-    js_starter: "",
-    js_solution: "",
     starter: "",
     solution: "",
     n_servers: N_SERVERS,
-    promise: Property::Linearizable,
+    guarantee: Property::Linearizable,
     writers: Writers::All,
     happy_path: "",
     breaking_steps: "",
@@ -110,19 +101,17 @@ pub static CHALLENGES: [Challenge; 10] = [
         title: "Anti-entropy",
         question: "Ana writes one value to server A. Ben reads from server B. How does the value reach B?",
         goal: GUARANTEES[0].2,
-        words: &["start", "setInterval"],
+        features: &["start", "setInterval"],
         hint: "A sends one message to each server, and a message can be lost. Which server would notice?",
         lesson: "Servers that keep exchanging their data converge even if any one message is lost. This is anti-entropy.",
-        js_starter: javascript!("1", "starter"),
-        js_solution: javascript!("1", "solution"),
-        starter: legacy!("1", "starter"),
-        solution: legacy!("1", "solution"),
-        promise: Property::Converged,
+        starter: program!("1", "starter"),
+        solution: program!("1", "solution"),
+        guarantee: Property::Converged,
         writers: Writers::OnceAtA,
         happy_path: "0 write c0 r0 x=1;20 read c1 r1 x;30 read c2 r2 x",
         breaking_steps: "1 partition r0 | r1 r2;2 write c0 r0 x=1;5 heal",
         prepared: &[RESTART_IN_PARTITION, ROLLING_RESTART, LONG_PARTITION],
-        random_actions: &[WriteAtA, Restart, Cut, Slow],
+        random_actions: &[WriteAtA, Restart, Partition, Slow],
         ..DEFAULTS
     },
     Challenge {
@@ -130,15 +119,13 @@ pub static CHALLENGES: [Challenge; 10] = [
         title: "Last write wins",
         question: "Ana writes 1 to server A. If Ben also writes 2 to server B, which value remains?",
         goal: "Convergence: in the end, every server returns the same value, and a new write replaces the value on its server.",
-        words: &["me"],
+        features: &["me"],
         hint: "How could a server tell which of two values is newer? And what if they are equally new?",
         lesson: "With a version number and a tie-break, all servers choose the same value. This is last write wins: \
                  the other write is lost, although it was acknowledged.",
-        js_starter: javascript!("2", "starter"),
-        js_solution: javascript!("2", "solution"),
-        starter: legacy!("2", "starter"),
-        solution: legacy!("2", "solution"),
-        promise: Property::Converged,
+        starter: program!("2", "starter"),
+        solution: program!("2", "solution"),
+        guarantee: Property::Converged,
         happy_path: "0 write c0 r0 x=1;40 read c1 r1 x;50 read c2 r2 x",
         breaking_steps: "2 write c0 r0 x=1;5 write c1 r1 x=2",
         prepared: &[
@@ -148,7 +135,7 @@ pub static CHALLENGES: [Challenge; 10] = [
             ROLLING_RESTART,
             LONG_PARTITION,
         ],
-        random_actions: &[Write, Write, Read, Restart, Cut, Slow],
+        random_actions: &[Write, Write, Read, Restart, Partition, Slow],
         ..DEFAULTS
     },
     Challenge {
@@ -157,15 +144,13 @@ pub static CHALLENGES: [Challenge; 10] = [
         question: "Ana writes to server A, and A acknowledges the write. Then A fails for good. Is her value safe?",
         goal: "Durability: some server still returns an acknowledged write, even if another never comes back.",
         availability: ONE_SERVER_DOWN,
-        words: &["ask"],
+        features: &["ask"],
         hint: "When may A acknowledge the write? This waits for one reply: await ask(others, copy, 1).",
         lesson: "To survive the loss of f servers, acknowledge a write only once f + 1 servers have stored it. \
                  This is synchronous replication, and its price is latency.",
-        js_starter: javascript!("3", "starter"),
-        js_solution: javascript!("3", "solution"),
-        starter: legacy!("3", "starter"),
-        solution: legacy!("3", "solution"),
-        promise: Property::NoAckedWriteLost,
+        starter: program!("3", "starter"),
+        solution: program!("3", "solution"),
+        guarantee: Property::NoAckedWriteLost,
         writers: Writers::OnlyAtA,
         happy_path: "0 write c0 r0 x=1;10 write c0 r0 x=2;20 read c1 r0 x",
         breaking_steps: "1 partition r0 | r1 r2;2 write c0 r0 x=1;5 crash r0;6 heal",
@@ -176,7 +161,7 @@ pub static CHALLENGES: [Challenge; 10] = [
             REORDERED_WRITES,
             "0 write c0 r0 x=5;10 write c0 r0 x=3;20 crash r0",
         ],
-        random_actions: &[WriteAtA, WriteAtA, Restart, Burn, Cut, Slow],
+        random_actions: &[WriteAtA, WriteAtA, Restart, PermanentCrash, Partition, Slow],
         has_losses: true,
         ..DEFAULTS
     },
@@ -187,20 +172,18 @@ pub static CHALLENGES: [Challenge; 10] = [
                    What does he get?",
         goal: GUARANTEES[2].2,
         availability: ONE_SERVER_DOWN,
-        words: &["ask"],
+        features: &["ask"],
         hint: "Any two of the three servers include one that has the new value. How many should a read ask?",
         lesson: "If reads and writes each wait for two of three servers, the two quorums always overlap: R + W > N.",
-        js_starter: javascript!("4", "starter"),
-        js_solution: javascript!("4", "solution"),
-        starter: legacy!("4", "starter"),
-        solution: legacy!("4", "solution"),
-        promise: Property::NoStaleRead,
+        starter: program!("4", "starter"),
+        solution: program!("4", "solution"),
+        guarantee: Property::NoStaleRead,
         writers: Writers::OnlyAtA,
         happy_path: "0 write c0 r0 x=1;10 read c1 r1 x;20 write c0 r0 x=2;30 read c2 r2 x",
         breaking_steps: "1 write c0 r0 x=1;1 hold m1;6 read c1 r1 x;9 release",
         must_answer: ONE_DOWN_WITH_WRITES_AT_A,
         prepared: &[SMALLER_VALUE, ROLLING_RESTART, REORDERED_WRITES],
-        random_actions: &[WriteAtA, WriteAtA, Read, Read, Read, Restart, Cut, Slow],
+        random_actions: &[WriteAtA, WriteAtA, Read, Read, Read, Restart, Partition, Slow],
         has_losses: true,
         ..DEFAULTS
     },
@@ -210,14 +193,12 @@ pub static CHALLENGES: [Challenge; 10] = [
         question: "Ben reads Ana's new value and tells Cleo. Cleo then reads the old value. How can that happen?",
         goal: GUARANTEES[3].2,
         availability: ONE_SERVER_DOWN,
-        words: &["ask"],
+        features: &["ask"],
         hint: "Ana's write had reached only one server when Ben read it. Could his read finish the write before it replies?",
         lesson: "A read that first writes its result back to a quorum makes the register linearizable. \
                  This is the ABD algorithm (Attiya, Bar-Noy and Dolev 1995).",
-        js_starter: javascript!("5", "starter"),
-        js_solution: javascript!("5", "solution"),
-        starter: legacy!("5", "starter"),
-        solution: legacy!("5", "solution"),
+        starter: program!("5", "starter"),
+        solution: program!("5", "solution"),
         happy_path: "0 write c0 r0 x=1;10 read c1 r1 x;20 write c2 r2 x=2;30 read c1 r1 x",
         breaking_steps: "0 write c0 r0 x=1;3.5 partition r0 | r1 r2;4.5 heal;5 read c1 r1 x;10 partition r0 | r1 r2;11 read c2 r2 x",
         must_answer: &[
@@ -236,7 +217,7 @@ pub static CHALLENGES: [Challenge; 10] = [
             // Using the clock as the version.
             "0 skew r0 500;1 write c0 r0 x=1;20 write c1 r1 x=2",
         ],
-        random_actions: &[Write, Write, Read, Read, Read, Read, Restart, Cut, Slow],
+        random_actions: &[Write, Write, Read, Read, Read, Read, Restart, Partition, Slow],
         has_losses: true,
         ..DEFAULTS
     },
@@ -245,14 +226,12 @@ pub static CHALLENGES: [Challenge; 10] = [
         title: "Idempotent requests",
         question: "Ana presses Like once, but her request reaches server A twice. How many likes are there?",
         goal: "Idempotency: each like counts exactly once.",
-        words: &["request", "disk"],
+        features: &["request", "disk"],
         hint: "request is the same for both copies of a request. Where must A remember it, if A can crash?",
         lesson: "A server that stores the id of each request can recognise a duplicate and repeat its first answer. \
                  That id is an idempotency key.",
-        js_starter: javascript!("6", "starter"),
-        js_solution: javascript!("6", "solution"),
-        starter: legacy!("6", "starter"),
-        solution: legacy!("6", "solution"),
+        starter: program!("6", "starter"),
+        solution: program!("6", "solution"),
         happy_path: "0 increment c0 r0 likes=1;10 increment c1 r0 likes=1;20 read c2 r0 likes",
         breaking_steps: "0 increment c0 r0 likes=1;0.5 duplicate m0;5 read c1 r0 likes",
         prepared: &[
@@ -262,7 +241,7 @@ pub static CHALLENGES: [Challenge; 10] = [
             "0 increment c0 r0 likes=1;0.5 duplicate m0;1.2 hold c0 > r0;3 increment c1 r0 likes=1;8 release",
         ],
         final_reads: FinalReads::AtA,
-        random_actions: &[Like, Like, ReadLikes, Copy, Copy, RestartA],
+        random_actions: &[Like, Like, ReadLikes, Duplicate, Duplicate, RestartA],
         ..DEFAULTS
     },
     Challenge {
@@ -271,21 +250,19 @@ pub static CHALLENGES: [Challenge; 10] = [
         question: "Server A is the leader. B hears nothing from A and takes over. How does A find out?",
         goal: GUARANTEES[4].2,
         availability: FAILOVER,
-        words: &["disk", "lead"],
+        features: &["disk", "lead"],
         hint: "Number the elections. How should a server answer a leader from an older election? Not at all.",
         lesson: "Each election gets a number, its term. A leader that needs a majority for every write is fenced off as \
                  soon as that majority has seen a newer term.",
-        js_starter: javascript!("7", "starter"),
-        js_solution: javascript!("7", "solution"),
-        starter: legacy!("7", "starter"),
-        solution: legacy!("7", "solution"),
-        promise: Property::OneLeader,
+        starter: program!("7", "starter"),
+        solution: program!("7", "solution"),
+        guarantee: Property::OneLeader,
         happy_path: "0 stand r0;10 write c0 r0 x=1;20 write c0 r0 x=2",
         breaking_steps: "1 stand r0;4 stand r1;7 write c0 r0 x=1;7 write c1 r1 x=2",
         must_answer: FAILOVER_RUNS,
         prepared: ELECTION_RUNS,
         final_reads: FinalReads::None,
-        random_actions: &[Stand, Stand, Write, Cut],
+        random_actions: &[Election, Election, Write, Partition],
         final_actions: &[WriteEverywhere],
         is_on_time: true,
         ..DEFAULTS
@@ -296,20 +273,18 @@ pub static CHALLENGES: [Challenge; 10] = [
         question: "B votes for A, crashes and restarts. Then C asks B for its vote. What does B answer?",
         goal: GUARANTEES[4].2,
         availability: FAILOVER,
-        words: &["memory", "disk"],
+        features: &["memory", "disk"],
         hint: "What has B forgotten after the crash?",
         lesson: "A vote must survive a crash, so Raft writes its term and its vote to disk before it replies.",
-        js_starter: javascript!("8", "starter"),
-        js_solution: javascript!("7", "solution"),
-        starter: legacy!("8", "starter"),
-        solution: legacy!("8", "solution"),
-        promise: Property::OneLeader,
+        starter: program!("8", "starter"),
+        solution: program!("7", "solution"),
+        guarantee: Property::OneLeader,
         happy_path: "0 stand r0;10 write c0 r0 x=1;20 write c0 r0 x=2",
         breaking_steps: "1 stand r0;1 hold m1;4 crash r1;5 restart r1;6 stand r2;10 write c0 r0 x=1;20 write c1 r2 x=2",
         must_answer: FAILOVER_RUNS,
         prepared: ELECTION_RUNS,
         final_reads: FinalReads::None,
-        random_actions: &[Stand, Stand, Restart, Restart, Cut],
+        random_actions: &[Election, Election, Restart, Restart, Partition],
         final_actions: &[WriteEverywhere],
         is_on_time: true,
         ..DEFAULTS
@@ -321,13 +296,13 @@ pub static CHALLENGES: [Challenge; 10] = [
                    How do they agree on 2?",
         goal: "Convergence: in the end, every server returns the sum of all increments.",
         availability: "Availability: a server accepts increments even when it is cut off from all others.",
-        words: &["me"],
+        features: &["me"],
         hint: "A single total cannot say which increments it includes. What if each server counted only its own?",
         lesson: "Keep one count per server, merge by taking each maximum, and read the sum. Merging is commutative, \
                  associative and idempotent, so the servers converge. This CRDT is a G-Counter (Shapiro et al. 2011).",
-        js_starter: javascript!("9", "starter"),
-        js_solution: javascript!("9", "solution"),
-        promise: Property::Converged,
+        starter: program!("9", "starter"),
+        solution: program!("9", "solution"),
+        guarantee: Property::Converged,
         happy_path: "0 increment c0 r0 likes=1;50 increment c1 r1 likes=1",
         breaking_steps: "2 increment c0 r0 likes=1;5 increment c1 r1 likes=1",
         must_answer: &["0 partition r0 | r1 | r2;2 increment c0 r0 likes=1;5 increment c1 r1 likes=2;\
@@ -339,7 +314,7 @@ pub static CHALLENGES: [Challenge; 10] = [
             "0 partition r1 > r0;2 increment c0 r0 likes=1;150 heal",
             "1 partition r0 | r1 r2;2 increment c0 r0 likes=1;1500 heal",
         ],
-        random_actions: &[Like, Like, Like, ReadLikes, Restart, Cut, Slow],
+        random_actions: &[Like, Like, Like, ReadLikes, Restart, Partition, Slow],
         ..DEFAULTS
     },
     Challenge {
@@ -349,13 +324,13 @@ pub static CHALLENGES: [Challenge; 10] = [
                    Only the leader has to answer clients.",
         goal: "Linearizability: all reads and writes fit one order, and no term has two leaders.",
         availability: "Failover: if the leader and one follower crash, the others elect a leader within 1.5 seconds.",
-        words: &["stand", "lead", "clearTimeout", "replyLater"],
+        features: &["stand", "lead", "clearTimeout", "replyLater"],
         hint: "Put reads into the log too, and reply once the entry is committed. Vote only for a candidate whose log is \
                up to date. Count replicas only for entries of the current term.",
         lesson: "Every majority overlaps every other. So the election restriction puts each committed entry in the log of \
                  every later leader (Ongaro and Ousterhout 2014).",
-        js_starter: javascript!("10", "starter"),
-        js_solution: javascript!("10", "solution"),
+        starter: program!("10", "starter"),
+        solution: program!("10", "solution"),
         n_servers: 5,
         happy_path: "0 stand r0;20 write c0 r0 x=1;40 read c1 r0 x",
         breaking_steps: "0 stand r0;20 write c0 r0 x=1;40 partition r0 r1 | r2 r3 r4;41 stand r2;60 write c1 r2 x=2;\
@@ -380,7 +355,7 @@ pub static CHALLENGES: [Challenge; 10] = [
             figure_8!("read c2 r4 x"),
         ],
         final_reads: FinalReads::AfterElections,
-        random_actions: &[Write, Write, Write, Read, Read, Stand, Stand, Restart, Cut, Cut, Slow],
+        random_actions: &[Write, Write, Write, Read, Read, Election, Election, Restart, Partition, Partition, Slow],
         ..DEFAULTS
     },
 ];

@@ -3,7 +3,7 @@
 //! Each has a starter program that works until a fault occurs, and a guarantee that the fault then violates. The
 //! clients Ana, Ben and Cleo (`c0` to `c2`) use the servers A, B, C and so on (from `r0`).
 //!
-//! The same [judge](crate::judge) accepts any protocol written in Rust (see [`Checkable`] and
+//! The same judge accepts any protocol written in Rust (see [`Checkable`] and
 //! `docs/challenges-in-rust.md`).
 
 mod catalogue;
@@ -21,12 +21,12 @@ use faultline_model::world::{Run, Setup};
 
 pub use self::catalogue::CHALLENGES;
 use crate::error::ScriptError;
-use crate::runtime::ScriptedCluster;
-use crate::search::{Counterexample, CounterexampleSearch, RandomAction, SearchResult};
+use crate::random_runs::RandomAction;
+use crate::search::{Counterexample, CounterexampleSearch, SearchResult};
 use crate::transcript::ServerState;
 
 /// The number of servers in every challenge but Raft.
-pub const N_SERVERS: u8 = 3;
+const N_SERVERS: u8 = 3;
 /// The number of clients.
 pub const N_CLIENTS: u8 = 3;
 
@@ -40,9 +40,8 @@ pub const GUARANTEES: [(&str, Property, &str); 5] = [
 ];
 
 /// The writes that a cluster accepts. Some guarantees assume a single writer, so other writes get no response.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Writers {
-    #[default]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Writers {
     All,
     /// Only writes sent to server A.
     OnlyAtA,
@@ -86,23 +85,18 @@ pub struct Challenge {
     /// The failures despite which requests must be answered, as a sentence. Empty if there is no such requirement.
     pub availability: &'static str,
     /// The parts of the server API that the solution needs and the starter lacks.
-    #[doc(alias = "features")]
-    pub words: &'static [&'static str],
+    pub features: &'static [&'static str],
     /// A hint, shown when the student asks for it.
     pub hint: &'static str,
     /// The takeaway, shown once the challenge is solved.
     pub lesson: &'static str,
-    pub js_starter: &'static str,
-    pub js_solution: &'static str,
-    /// The starter in the legacy language, for [`Challenge::servers`]. Empty in the challenges that came later.
+    /// The program that students start from.
     pub starter: &'static str,
-    /// The solution in the legacy language, if there is a starter in it.
     pub solution: &'static str,
     pub n_servers: u8,
     /// The guarantee that a solution must provide.
-    #[doc(alias = "guarantee")]
-    pub promise: Property,
-    pub writers: Writers,
+    pub guarantee: Property,
+    pub(crate) writers: Writers,
     /// A fault-free run, in step notation.
     pub(crate) happy_path: &'static str,
     /// A counterexample for the starter, in step notation.
@@ -130,15 +124,13 @@ pub enum Failure {
     /// A message storm: the run exceeded the event limit.
     Storm,
     /// The guarantee is violated or a request went unanswered, as the sentence explains.
-    #[doc(alias = "violated")]
-    Broken(String),
+    Violated(String),
 }
 
 /// A cluster that a challenge can check: a script, or a Rust protocol, for which the default methods suffice.
 pub trait Checkable: Cluster<Replica: Debug> + Clone {
     /// Returns the script error that stopped a server, if any.
-    #[doc(alias = "error")]
-    fn fault(_: &Self::Replica) -> Option<&ScriptError> {
+    fn error(_: &Self::Replica) -> Option<&ScriptError> {
         None
     }
 
@@ -152,32 +144,18 @@ pub trait Checkable: Cluster<Replica: Debug> + Clone {
     fn inspect(&self, _: &Self::Replica) -> ServerState {
         ServerState::default()
     }
-
-    #[deprecated(note = "has no effect")]
-    #[doc(alias = "enforces_writers")]
-    fn keeps_writers(&self) -> bool {
-        false
-    }
-
-    #[deprecated(note = "has no effect")]
-    #[doc(alias = "asymmetric")]
-    fn special(&self) -> u32 {
-        0
-    }
 }
 
 /// The model's own Raft solves the `raft` challenge.
 impl Checkable for Raft {}
 
 /// A run and the result of checking it.
-pub struct CheckedRun<P: Checkable = ScriptedCluster> {
+pub struct CheckedRun<P: Checkable> {
     pub run: Run<P>,
     /// The failure, if any.
-    #[doc(alias = "failure")]
-    pub trouble: Option<Failure>,
+    pub failure: Option<Failure>,
     /// The violating operations, each with the time at which the violation became visible.
-    #[doc(alias = "violations")]
-    pub wrong: Vec<(OpId, Tick)>,
+    pub violations: Vec<(OpId, Tick)>,
 }
 
 /// The error of [`Challenge::check`]: a counterexample and its explanation.
@@ -200,22 +178,12 @@ impl fmt::Display for Failure {
             Failure::Storm => {
                 f.write_str("The servers flooded the network. Do they answer each other's messages for ever?")
             }
-            Failure::Broken(sentence) => f.write_str(sentence),
+            Failure::Violated(sentence) => f.write_str(sentence),
         }
     }
 }
 
 impl Challenge {
-    /// Compiles a program in the legacy language into a cluster with this challenge's rules.
-    ///
-    /// # Errors
-    /// Returns the first error in the script.
-    pub fn servers(&self, source: &str) -> Result<ScriptedCluster, ScriptError> {
-        let mut servers = ScriptedCluster::new(source, self.n_servers)?;
-        servers.writers = self.writers;
-        Ok(servers)
-    }
-
     /// Returns the fault-free run that is shown first.
     pub fn happy_path(&self) -> Scenario {
         Scenario { steps: parse_steps(self.happy_path).0, seed: 0 }
@@ -229,7 +197,7 @@ impl Challenge {
     /// Returns whether this challenge's runs can test `guarantee`. Those with counters or elections test only their
     /// own.
     pub fn supports_guarantee(&self, guarantee: Property) -> bool {
-        match self.promise {
+        match self.guarantee {
             Property::OneLeader => guarantee == Property::OneLeader,
             default if self.has_likes() || self.has_elections() => guarantee == default,
             _ => guarantee != Property::OneLeader,
@@ -238,20 +206,20 @@ impl Challenge {
 
     /// Returns the same challenge with another guarantee.
     pub fn with_guarantee(self, guarantee: Property) -> Challenge {
-        match GUARANTEES.iter().find(|(_, known, _)| *known == guarantee && guarantee != self.promise) {
-            Some((.., goal)) => Challenge { promise: guarantee, goal, ..self },
+        match GUARANTEES.iter().find(|(_, known, _)| *known == guarantee && guarantee != self.guarantee) {
+            Some((.., goal)) => Challenge { guarantee, goal, ..self },
             None => self,
         }
     }
 
     /// Returns the operations in which clients saw an anomaly, each with the time at which it became visible.
-    pub fn anomalies<P: Checkable>(&self, _: &P, checked: &CheckedRun<P>) -> Vec<(OpId, Tick)> {
-        if self.promise == Property::OneLeader { Vec::new() } else { checked.wrong.clone() }
+    pub(crate) fn anomalies<P: Checkable>(&self, checked: &CheckedRun<P>) -> Vec<(OpId, Tick)> {
+        if self.guarantee == Property::OneLeader { Vec::new() } else { checked.violations.clone() }
     }
 
     /// Returns whether servers stand for election.
     pub fn has_elections(&self) -> bool {
-        self.random_actions.contains(&RandomAction::Stand)
+        self.random_actions.contains(&RandomAction::Election)
     }
 
     /// Returns whether clients increment a counter of likes instead of writing values.
@@ -273,18 +241,18 @@ impl Challenge {
     /// # Errors
     /// Names the unanswered request, or any other failure.
     pub fn check_happy_path<P: Checkable>(&self, servers: &P) -> Result<(), Failure> {
-        self.run_scenario(servers, &self.happy_path()).trouble.map_or(Ok(()), Err)
+        self.run_scenario(servers, &self.happy_path()).failure.map_or(Ok(()), Err)
     }
 
     /// Checks the runs in which requests must be answered despite faults (see [`Challenge::availability`]).
     ///
     /// # Errors
     /// Names the unanswered request, or any other failure.
-    pub fn check_availability<P: Checkable>(&self, servers: &P) -> Result<(), Failure> {
+    pub(crate) fn check_availability<P: Checkable>(&self, servers: &P) -> Result<(), Failure> {
         // Without a guarantee to check, only errors, invented values and timeouts remain.
-        let rules = Challenge { promise: Property::Available, ..*self };
+        let rules = Challenge { guarantee: Property::Available, ..*self };
         let mut scenarios = self.must_answer.iter().map(|steps| Scenario { steps: parse_steps(steps).0, seed: 0 });
-        scenarios.find_map(|scenario| rules.run_scenario(servers, &scenario).trouble).map_or(Ok(()), Err)
+        scenarios.find_map(|scenario| rules.run_scenario(servers, &scenario).failure).map_or(Ok(()), Err)
     }
 
     /// Checks a cluster as the web page does: the search must find no counterexample.
@@ -293,8 +261,8 @@ impl Challenge {
     /// # Errors
     /// Returns the counterexample, which [`Challenge::play`] can replay.
     pub fn check<P: Checkable>(&self, servers: &P) -> Result<u32, CheckError> {
-        let SearchResult { found, n_runs, .. } = job::run(CounterexampleSearch::new(self, servers.clone()));
-        let Some(Counterexample { scenario: Scenario { steps, seed }, trouble: failure, .. }) = found else {
+        let SearchResult { found, n_runs } = job::run(CounterexampleSearch::new(self, servers.clone()));
+        let Some(Counterexample { scenario: Scenario { steps, seed }, failure, .. }) = found else {
             return Ok(n_runs);
         };
         let seed_note = if seed > 0 { format!(" (with seed {seed})") } else { String::new() };
@@ -311,7 +279,7 @@ impl Debug for CheckError {
 
 impl PartialEq for Challenge {
     fn eq(&self, other: &Challenge) -> bool {
-        (self.name, self.promise) == (other.name, other.promise)
+        (self.name, self.guarantee) == (other.name, other.guarantee)
     }
 }
 

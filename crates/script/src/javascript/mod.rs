@@ -40,7 +40,7 @@ use crate::transcript::ServerState;
 /// `trackRejection`.
 pub const RUNTIME: &str = include_str!("runtime.js");
 /// The maximum length of a program, in bytes.
-pub const LENGTH_MAX: usize = 30_000;
+const LENGTH_MAX: usize = 30_000;
 /// The maximum number of interrupt polls in one [`Engine::call`]. QuickJS polls after every 10,000 jumps and calls.
 pub const POLLS_MAX: u32 = 100;
 /// The engine's heap limit, in bytes.
@@ -265,7 +265,7 @@ impl Cluster for JsCluster {
 }
 
 impl Checkable for JsCluster {
-    fn fault(server: &Server) -> Option<&ScriptError> {
+    fn error(server: &Server) -> Option<&ScriptError> {
         server.error.as_ref()
     }
 

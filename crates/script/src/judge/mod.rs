@@ -53,7 +53,7 @@ impl Violation {
 
 impl Challenge {
     /// Returns the simulator setup for exactly these steps, without the final reads.
-    pub fn setup(&self, scenario: &Scenario) -> Setup {
+    pub(crate) fn setup(&self, scenario: &Scenario) -> Setup {
         let duration_ms = scenario.steps.iter().map(last_time).max().unwrap_or_default().0 / 1_000;
         let mut setup = Setup {
             seed: scenario.seed,
@@ -76,10 +76,10 @@ impl Challenge {
     pub fn run_scenario<P: Checkable>(&self, servers: &P, scenario: &Scenario) -> CheckedRun<P> {
         let phase = FinalPhase::new(self, &scenario.steps);
         let (first, mut may_recover) = self.run_rounds(servers, scenario, &phase, 1);
-        if !may_recover && matches!(first.trouble, Some(Failure::Broken(_))) {
+        if !may_recover && matches!(first.failure, Some(Failure::Violated(_))) {
             // Leave out the final reads if the run fails in the same way without them.
             let (shorter, _) = self.run_rounds(servers, scenario, &phase, 0);
-            return if shorter.trouble == first.trouble { shorter } else { first };
+            return if shorter.failure == first.failure { shorter } else { first };
         }
         for n_rounds in 2..=PAUSES_MS.len() {
             if !may_recover {
@@ -95,7 +95,7 @@ impl Challenge {
         first
     }
 
-    /// Runs a scenario with `n_rounds` of final reads. Also returns whether it failed in a way that waiting may cure.
+    /// Runs a scenario with `n_rounds` of final reads. Also returns whether it failed in a way that waiting may fix.
     fn run_rounds<P: Checkable>(
         &self,
         servers: &P,
@@ -105,9 +105,9 @@ impl Challenge {
     ) -> (CheckedRun<P>, bool) {
         let steps = [scenario.steps.clone(), phase.steps(n_rounds)].concat();
         let mut run = run(servers, &self.setup(&Scenario { steps, seed: scenario.seed }));
-        let error = run.replicas.iter().find_map(|(server, _)| P::fault(server)).cloned().map(Failure::Program);
+        let error = run.replicas.iter().find_map(|(server, _)| P::error(server)).cloned().map(Failure::Program);
         if let Some(failure) = error.or(run.trace.is_cut_short.then_some(Failure::Storm)) {
-            return (CheckedRun { run, trouble: Some(failure), wrong: Vec::new() }, false);
+            return (CheckedRun { run, failure: Some(failure), violations: Vec::new() }, false);
         }
         reads::attribute_reads(&mut run.trace.operations);
         let permanent = self.permanent_violation(&run.trace, scenario, phase);
@@ -115,12 +115,15 @@ impl Challenge {
         let Some(Violation { sentence, operation }) =
             permanent.or_else(|| self.final_violation(&run.trace.operations, scenario, phase))
         else {
-            return (CheckedRun { run, trouble: None, wrong: Vec::new() }, false);
+            return (CheckedRun { run, failure: None, violations: Vec::new() }, false);
         };
         // A lost write becomes visible only in the final reads.
         let last_response = run.trace.operations.iter().filter_map(|operation| operation.returned).max();
-        let wrong = operation.map(|(op, at)| (op, if is_permanent { at } else { last_response.unwrap_or(at) }));
-        (CheckedRun { run, trouble: Some(Failure::Broken(sentence)), wrong: Vec::from_iter(wrong) }, !is_permanent)
+        let violation = operation.map(|(op, at)| (op, if is_permanent { at } else { last_response.unwrap_or(at) }));
+        (
+            CheckedRun { run, failure: Some(Failure::Violated(sentence)), violations: Vec::from_iter(violation) },
+            !is_permanent,
+        )
     }
 
     /// Finds a violation that no later event can undo.
@@ -128,13 +131,13 @@ impl Challenge {
         let operations = run.operations();
         let in_reads = phase.keys.iter().find_map(|key| {
             let history = KeyHistory::new(operations, *key, self.has_likes());
-            history.invented_read().or_else(|| match self.promise {
+            history.invented_read().or_else(|| match self.guarantee {
                 Property::NoStaleRead => history.stale_read(),
                 Property::Linearizable => history.stale_read().or_else(|| history.non_linearizable(operations)),
                 _ => None,
             })
         });
-        let among_leaders = || match self.promise {
+        let among_leaders = || match self.guarantee {
             Property::OneLeader => leaders::write_without_leader(run).or_else(|| leaders::split_brain(run)),
             _ if self.final_reads == FinalReads::AfterElections => leaders::shared_term(run),
             _ => None,
@@ -157,7 +160,7 @@ impl Challenge {
             let has_answer = reads.iter().any(|read| read.outcome.is_done());
             let may_time_out = !must_answer || (is_one_answer_enough && has_answer);
             let unanswered = reads.iter().find(|read| !may_time_out && !read.outcome.is_done());
-            unanswered.map(|read| timeout(read, phase)).or_else(|| match self.promise {
+            unanswered.map(|read| timeout(read, phase)).or_else(|| match self.guarantee {
                 Property::Converged => history.divergence(&reads, &phase.crashed),
                 Property::NoAckedWriteLost => history.lost_write(&reads),
                 _ => None,

@@ -42,7 +42,7 @@ const IFRAME_KEYS: [&str; 12] =
 const PASS_THROUGH_KEYS: [&str; 10] =
     ["at", "keys", "load", "photo", "run", "view", "trace", "live", "set", "challenge"];
 /// The keys of a programming task, besides its challenge.
-const TASK_KEYS: [&str; 5] = ["say", "starter", "starter_language", "promise", "run"];
+const TASK_KEYS: [&str; 4] = ["say", "starter", "promise", "run"];
 /// The least height of a programming task, in pixels.
 const TASK_HEIGHT: u32 = 900;
 

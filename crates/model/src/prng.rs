@@ -56,6 +56,13 @@ pub fn base32_id(hash: u64) -> String {
     (0..7).map(|i| char::from(DIGITS[(hash >> (59 - 5 * i) & 31) as usize])).collect()
 }
 
+/// Returns a text's FNV-1a hash as a [`base32_id`]. Stored ids depend on it, so it must not change.
+pub fn short_hash(text: &str) -> String {
+    let mut hash = Fnv1a::default();
+    hash.bytes(text.as_bytes());
+    base32_id(hash.finalize())
+}
+
 /// The FNV-1a hash (Fowler, Noll and Vo), 64 bit: small, stable, and not meant to resist an attacker.
 #[derive(Clone, Copy, Debug)]
 pub struct Fnv1a(u64);

@@ -1,8 +1,10 @@
 //! The source form of a user's card, built and validated from the named fields that the importers produce.
 
+use faultline_model::prng::short_hash;
+
 use super::answer_position::{self, ANSWER_POSITION};
 use super::numeric_card::{normalise_unit, numeric};
-use super::{ID_MAX, ImportError, Position, TEXT_MAX, short_hash, slug};
+use super::{ID_MAX, ImportError, Position, TEXT_MAX, slug};
 use crate::content;
 use crate::platform::query::{QUERY_MAX, truncate};
 

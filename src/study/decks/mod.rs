@@ -39,6 +39,8 @@ pub use reimport::{has_most_cards_of, reuse_ids};
 pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
 pub use topic::{deck_to_topic, standalone_cards, topic_to_deck};
 
+use faultline_model::prng::short_hash;
+
 use crate::platform::file_import::{ImportBlocked, ImportOptions};
 
 /// Maximum size in bytes of a file from another program.
@@ -185,13 +187,6 @@ pub fn slug(text: &str, chars_max: usize) -> String {
 pub fn printable(text: &str) -> String {
     let is_unprintable = |c: char| c.is_control() && !matches!(c, '\n' | '\t') || matches!(c, '\u{fffe}' | '\u{ffff}');
     text.replace(is_unprintable, " ")
-}
-
-/// Returns a short, stable hash of `text`.
-fn short_hash(text: &str) -> String {
-    let mut hash = faultline_model::prng::Fnv1a::default();
-    hash.bytes(text.as_bytes());
-    faultline_model::prng::base32_id(hash.finalize())
 }
 
 #[cfg(test)]

@@ -3,7 +3,8 @@
 //! A response names its choices by position, and a lecturer may reorder or replace a deck's choices. So an answer also
 //! keeps their words, and is only ever shown as the choice that has those words.
 
-use super::identity::short_hash;
+use faultline_model::prng::short_hash;
+
 use super::item::{Item, question_id};
 use crate::study::decks::PREFIX as DECK_PREFIX;
 use crate::study::question::Response;

@@ -3,7 +3,7 @@
 //! A homework's link names its id, which stays the same when the lecturer corrects it. Any other link gets an id from
 //! its title and its choice of questions. The time limit is no part of either, so extra time changes nothing.
 
-use faultline_model::prng::{self, Fnv1a};
+use faultline_model::prng::short_hash;
 
 use super::config::{ExamConfig, KINDS};
 use crate::platform::query::QueryParams;
@@ -39,12 +39,6 @@ fn selection(query: &str) -> String {
 
     let kinds = choice_name(config.kinds, KINDS);
     format!("{} {} {kinds} {} {}", config.seed, config.n, config.edition, topics.join(","))
-}
-
-pub(super) fn short_hash(text: &str) -> String {
-    let mut hash = Fnv1a::default();
-    hash.bytes(text.as_bytes());
-    prng::base32_id(hash.finalize())
 }
 
 #[cfg(test)]

@@ -22,7 +22,7 @@ pub mod story_ids;
 pub mod story_step;
 pub mod story_text;
 
-use faultline_model::prng::{self, Fnv1a};
+use faultline_model::prng::short_hash;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -73,7 +73,5 @@ pub fn unused_id(id: &str, is_taken: impl Fn(&str) -> bool) -> String {
 
 /// Returns a short, stable id for a text.
 pub fn hashed_id(text: &str) -> String {
-    let mut hash = Fnv1a::default();
-    hash.bytes(text.as_bytes());
-    prng::base32_id(hash.finalize())
+    short_hash(text)
 }

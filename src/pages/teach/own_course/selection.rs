@@ -10,7 +10,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::prng::{self, Fnv1a};
+use faultline_model::prng::short_hash;
 
 use crate::content::{self, Card, TextBundle, Topic};
 use crate::pages::quiz::topic_picker::toggled;
@@ -172,9 +172,7 @@ pub fn entries(topics: &[&'static Topic]) -> Vec<Entry> {
 }
 
 fn hashed(id: &str) -> String {
-    let mut hash = Fnv1a::default();
-    hash.bytes(id.as_bytes());
-    format!("{HASH_PREFIX}{}", prng::base32_id(hash.finalize()))
+    format!("{HASH_PREFIX}{}", short_hash(id))
 }
 
 /// Consumes a list of card ids or their hashes. Unknown ids become warnings.

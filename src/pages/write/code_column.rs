@@ -4,12 +4,12 @@ use faultline_script::ScriptError;
 use yew::prelude::*;
 
 use super::editor::Editor;
+use super::link::fits_address;
 use super::results::Results;
 use super::state::EditorState;
 use super::storage::TaskStore;
 use super::{edits, help, search, strings, versions};
-use crate::platform::embed;
-use crate::platform::query::QUERY_MAX;
+use crate::platform::browser::storage::StorageError;
 use crate::study::programs::Program;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
@@ -46,15 +46,15 @@ pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, 
 
 /// Returns why the user's changes would be lost on a reload, if they would.
 fn why_unsaved(state: &EditorState) -> Option<&'static str> {
-    let is_only_in_url = *state.is_from_link || embed::is_embedded();
-    if is_only_in_url && state.params.to_query().len() > QUERY_MAX {
-        return Some(strings::NOT_SAVED);
+    match state.store().error()? {
+        StorageError::Full => Some(strings::STORAGE_FULL),
+        StorageError::Blocked => (!fits_address(&state.params, *state.is_from_link)).then_some(strings::NOT_SAVED),
     }
-    state.store().is_full().then_some(strings::STORAGE_FULL)
 }
 
 fn other_versions(state: &EditorState, others: &[Program]) -> Html {
-    let own: Vec<Program> = others.iter().filter(|other| !state.params.task.is_starter(other)).cloned().collect();
+    let is_listed = |other: &&Program| !state.params.task.is_starter(other) && **other != state.params.program;
+    let own: Vec<Program> = others.iter().filter(is_listed).cloned().collect();
     let on_open = edits::save_and_show(state, TaskStore::switch_to);
     versions::other_versions(&own, &on_open, &edits::on_delete_version(state))
 }

@@ -8,7 +8,7 @@ use super::state::EditorState;
 use super::storage::TaskStore;
 use crate::study::programs::Program;
 
-/// Shows what the user types, and saves it immediately unless the program came from a link.
+/// Shows what the user types, and saves it immediately. A program from a link does not replace the user's own.
 pub fn on_input(state: &EditorState) -> Callback<String> {
     let needs_rewrite = state.params.program.needs_rewrite;
     let is_from_link = *state.is_from_link;
@@ -16,7 +16,9 @@ pub fn on_input(state: &EditorState) -> Callback<String> {
     let state = state.clone();
     Callback::from(move |source| {
         let program = Program { source, needs_rewrite };
-        if !is_from_link {
+        if is_from_link {
+            store.edit_linked(program.clone());
+        } else {
             store.edit(program.clone());
         }
         state.show_program(program);

@@ -31,20 +31,30 @@ struct HomeworkOptions {
 }
 
 impl HomeworkOptions {
+    /// Returns the task on screen, with the changes that the teacher has made in the form.
     fn task(&self, params: &EditorParams) -> Task {
-        let mut task = by_name(params.task.challenge.name).map_or_else(|| params.task.clone(), Task::new);
+        let mut task = params.task.clone();
+        let original = built_in(&task);
+
         if let Some((_, guarantee, _)) = GUARANTEES.iter().find(|(slug, ..)| *slug == self.guarantee) {
-            task.challenge = task.challenge.with_guarantee(*guarantee);
+            task.challenge = original.with_guarantee(*guarantee);
         }
-        let question = self.question.as_ref().map(|question| question.trim().to_owned());
-        task.question = question.filter(|question| !question.is_empty() && question != task.challenge.question);
-        let starter = Some(&params.program).filter(|program| self.has_program && !task.is_starter(program));
-        task.starter = starter.map(|program| program.source.clone());
+        if let Some(question) = self.question.as_deref().map(str::trim) {
+            task.question = (!question.is_empty() && question != original.question).then(|| question.to_owned());
+        }
+        if self.has_program {
+            task.starter = Some(params.program.source.clone()).filter(|source| source != original.starter);
+        }
         if self.has_run {
             task.run = params.scenario.steps.clone();
         }
         task
     }
+}
+
+/// Returns the task's challenge without a teacher's guarantee.
+fn built_in(task: &Task) -> &'static Challenge {
+    by_name(task.challenge.name).unwrap_or(&CHALLENGES[0])
 }
 
 /// The homework section, with its form.
@@ -74,8 +84,8 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     };
 
     let task = options.task(params);
-    let challenge = by_name(params.task.challenge.name).unwrap_or(&CHALLENGES[0]);
-    let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
+    let challenge = built_in(&task);
+    let question = options.question.clone().unwrap_or_else(|| task.question().to_owned());
     let query = task.to_query();
 
     let was_opened = use_state_eq(|| false);
@@ -94,6 +104,8 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
             { checkbox("run", strings::WITH_RUN.to_owned(), options.has_run, on_run) }
             if query.len() > QUERY_MAX {
                 { hint(strings::TOO_LONG) }
+            } else if options.has_program && params.program.needs_rewrite {
+                { hint(strings::NEEDS_REWRITE) }
             } else {
                 { share_actions(&site, query) }
             }
@@ -147,5 +159,28 @@ fn package_links(site: &Site, challenge: &Challenge) -> Html {
             { for downloads }
             <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }
         </p>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CUSTOM: &str = "c=wait-for-two&say=Why&starter=x&promise=converged&run=1+crash+r0";
+
+    fn shared_query(options: HomeworkOptions) -> String {
+        options.task(&EditorParams::from_query(CUSTOM).0).to_query()
+    }
+
+    #[test]
+    fn a_customised_task_keeps_what_the_teacher_does_not_change() {
+        assert_eq!(shared_query(HomeworkOptions::default()), CUSTOM);
+        assert_eq!(shared_query(HomeworkOptions { has_program: true, ..HomeworkOptions::default() }), CUSTOM);
+
+        let reworded = HomeworkOptions { question: Some(" How ".to_owned()), ..HomeworkOptions::default() };
+        assert_eq!(shared_query(reworded), CUSTOM.replace("Why", "How"));
+
+        let built_in_guarantee = HomeworkOptions { guarantee: "nothing-lost".to_owned(), ..HomeworkOptions::default() };
+        assert_eq!(shared_query(built_in_guarantee), CUSTOM.replace("&promise=converged", ""));
     }
 }

@@ -29,7 +29,7 @@ pub fn view(state: &EditorState, run_view: &RunView, site: &Site, copy_status: &
             <p data-announce="" class="hint">{ dynamic_text(**copy_status) }</p>
             <details class="kept"><summary>{ strings::SERVER_STATE }</summary>{ run_view.state_table() }</details>
             if !embed::is_embedded() {
-                <Homework params={(*state.params).clone()} />
+                <Homework key={state.params.task.id()} params={(*state.params).clone()} />
             } else {
                 { placeholder() }
             }

@@ -7,6 +7,7 @@ use faultline_script::search::SearchResult;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
+use super::link::is_address_outdated;
 use super::params::EditorParams;
 use super::storage::{TaskStore, load_all};
 use super::worker_client::ScriptWorker;
@@ -20,7 +21,7 @@ pub struct InitialState {
     pub params: EditorParams,
     pub warnings: Vec<QueryWarning>,
     store: Rc<TaskStore>,
-    /// Whether the URL has a program other than the user's own. Edits to it are not saved.
+    /// Whether the URL has a program other than the user's own. Edits to it are saved as another version.
     is_from_link: bool,
 }
 
@@ -28,12 +29,15 @@ impl InitialState {
     fn load(query: &str) -> InitialState {
         let (mut params, warnings) = EditorParams::from_query(query);
         let store = Rc::new(TaskStore::open(&params.task));
-        let has_program = params.program != params.task.starter();
+
+        // The address follows the typing with a delay. What it holds meanwhile is an earlier state of the saved program.
+        let has_program = params.program != params.task.starter() && !is_address_outdated(&params);
         let is_from_link = has_program && store.has_other_work(&params.program);
+
         // Only the saved copy of a program reliably says whether it needs a rewrite.
         let is_meant = |own: &Program| !has_program || own.source == params.program.source;
-        if let Some(own) = store.saved().program.filter(|own| is_meant(own) && !params.task.is_starter(own)) {
-            params.program = own;
+        if let Some(own) = store.saved().program.filter(is_meant) {
+            params.program = if params.task.is_starter(&own) { params.task.starter() } else { own };
         }
         InitialState { params, warnings, store, is_from_link }
     }

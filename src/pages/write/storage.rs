@@ -56,9 +56,9 @@ impl TaskStore {
         self.tab.borrow().saved.clone()
     }
 
-    /// Returns whether the last change was not saved for lack of room.
-    pub fn is_full(&self) -> bool {
-        self.tab.borrow().error == Some(StorageError::Full)
+    /// Returns why the last change was not saved, if it was not.
+    pub fn error(&self) -> Option<StorageError> {
+        self.tab.borrow().error
     }
 
     /// Returns whether the user has work on this task that is not `program`.
@@ -71,6 +71,11 @@ impl TaskStore {
     /// Saves what the user has typed.
     pub fn edit(&self, program: Program) {
         self.note_conflict(self.tab.borrow_mut().edit(storage(), program));
+    }
+
+    /// Saves what the user has typed into a program from a link, as one of the other versions.
+    pub fn edit_linked(&self, program: Program) {
+        self.tab.borrow_mut().edit_linked(storage(), program);
     }
 
     /// Saves a different program, and keeps the user's own as the previous one.

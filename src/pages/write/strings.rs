@@ -34,11 +34,12 @@ pub const COPY: &str = "Copy link";
 pub const COPIED: &str = "Link copied. It contains your program and this run.";
 pub const NOT_COPIED: &str = "The browser did not allow copying. Copy the address of this page instead.";
 pub const TOO_LONG: &str = "This program is too long for a link. Shorten it, or copy its text instead.";
-pub const NOT_SAVED: &str = "This program is too long for the page’s link. Copy its text before you reload or leave.";
+pub const NOT_SAVED: &str = "This page cannot use the browser’s storage, and the program is too long for the page’s link. Copy its text before you reload or leave.";
 pub const NO_WORKER: &str = "The JavaScript engine could not be loaded. Check your connection, and reload the page.";
 pub const NO_EDITOR: &str = "The editor could not be loaded. Check your connection, and reload the page.";
 
-pub const FROM_LINK: &str = "This program came from a link. Changes to it are not saved, so your own program is safe.";
+pub const FROM_LINK: &str =
+    "This program came from a link. Your changes to it are saved under “Other versions”, so your own program is safe.";
 pub const OPEN_OWN: &str = "Open my program";
 pub const ADOPT: &str = "Save this one instead";
 pub const STORAGE_FULL: &str =
@@ -47,7 +48,7 @@ pub const OTHER_TAB: &str = "This program was changed in another tab";
 pub const ADOPTED: &str = "The editor now shows the latest version.";
 pub const KEPT: &str = "Nothing is lost: that tab’s program is under “Other versions”, below the editor.";
 pub const VERSIONS: &str = "Other versions";
-pub const VERSIONS_HINT: &str = "These are your older programs, or came from another tab or a backup. If you open one, it swaps with your current program, so nothing is lost.";
+pub const VERSIONS_HINT: &str = "These are your older programs, or came from another tab, a link or a backup. If you open one, it swaps with your current program, so nothing is lost.";
 pub const OPEN_VERSION: &str = "Open this version";
 pub const DELETE_VERSION: &str = "Delete this version";
 pub const NEEDS_REWRITE: &str = "This program is in Faultline’s old language, and must be rewritten in JavaScript before it \

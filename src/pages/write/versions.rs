@@ -1,4 +1,4 @@
-//! The list of a task's other versions: programs from another tab or a backup that differ from the current one.
+//! The list of a task's other versions: programs from another tab, a link or a backup that differ from the current one.
 
 use yew::prelude::*;
 

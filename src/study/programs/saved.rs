@@ -34,7 +34,7 @@ pub struct SavedProgram {
     pub program: Option<Program>,
     /// The user's program from before it was replaced, for example by the solution.
     pub previous: Option<Program>,
-    /// Older programs, and those from another tab or a backup. Only the user deletes them.
+    /// Older programs, and those from another tab, a link or a backup. Only the user deletes them.
     pub others: Vec<Program>,
     pub is_solved: bool,
 }

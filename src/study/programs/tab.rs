@@ -18,6 +18,8 @@ pub struct ProgramTab {
     seen: SavedProgram,
     /// The stored program from which the text in this tab's editor descends.
     base: Option<Program>,
+    /// The other version that holds this tab's edits of a program from a link.
+    linked_copy: Option<Program>,
     /// Why the last change was not saved.
     pub error: Option<StorageError>,
 }
@@ -31,7 +33,7 @@ impl ProgramTab {
         }
 
         let saved = SavedProgram::read(storage, &id);
-        ProgramTab { id, seen: saved.clone(), base: saved.program.clone(), saved, error: None }
+        ProgramTab { id, seen: saved.clone(), base: saved.program.clone(), saved, linked_copy: None, error: None }
     }
 
     /// Reads what other tabs have saved. Returns their program if it can replace `shown`, the text in the editor,
@@ -49,9 +51,25 @@ impl ProgramTab {
         self.set_program(storage, program, |_, _| {})
     }
 
+    /// Saves an edit of a program from a link as one of the other versions, in place of this tab's last such edit.
+    pub fn edit_linked(&mut self, storage: &dyn Storage, program: Program) {
+        self.refresh(storage);
+        let outdated = self.linked_copy.take();
+        self.saved.others.retain(|other| Some(other) != outdated.as_ref());
+
+        // A version that is there already is not this tab's to replace.
+        if !self.saved.others.contains(&program) {
+            self.saved.keep(program.clone());
+            self.linked_copy = Some(program);
+        }
+        self.save(storage);
+    }
+
     /// Saves a different program. If the current one `is_own_work`, it becomes the previous one, and the previous one
     /// joins the other versions. Returns the same as [`edit`](Self::edit).
     pub fn replace(&mut self, storage: &dyn Storage, program: Program, is_own_work: &dyn Fn(&Program) -> bool) -> bool {
+        self.refresh(storage);
+        self.saved.others.retain(|other| *other != program);
         self.set_program(storage, program, |saved, replaced| {
             if is_own_work(&replaced)
                 && let Some(older) = saved.previous.replace(replaced)
@@ -201,6 +219,23 @@ mod tests {
         disk.bytes_max.take();
         tab.edit(&disk.view(), js("xyz"));
         assert_eq!((stored(&disk).program, stored(&disk).others), (Some(js("xyz")), vec![js("newer")]));
+    }
+
+    #[test]
+    fn edits_of_a_linked_program_are_saved_as_one_other_version() {
+        let disk = FakeStorage::with(&[
+            ("faultline.write.a", "faultline-program,2\nmine"),
+            ("faultline.write.a.other.1", "faultline-program,2\nolder"),
+        ]);
+        let mut tab = ProgramTab::open(&disk.view(), "a".to_owned(), &[]);
+        for source in ["old", "older", "older still"] {
+            tab.edit_linked(&disk.view(), js(source));
+        }
+        assert_eq!(stored(&disk).program, Some(js("mine")));
+        assert_eq!(stored(&disk).others, [js("older"), js("older still")]);
+
+        tab.replace(&disk.view(), js("older still"), &|_| true);
+        assert_eq!((stored(&disk).previous, stored(&disk).others), (Some(js("mine")), vec![js("older")]));
     }
 
     #[test]

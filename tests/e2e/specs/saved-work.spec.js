@@ -63,6 +63,27 @@ test("undo does not save a link's program over the user's own", async ({ page })
   await expect.poll(() => stored(page, KEY)).toBe(`faultline-program,2\n${MINE};`);
 });
 
+test("a reload straight after a keystroke opens the user's own program, and goes on saving it", async ({ page }) => {
+  const editor = protocolEditor(page);
+  await open(page, CHALLENGE);
+  await editor.program.fill(MINE);
+  await page.waitForURL(/[?&]p=/);
+  // Keeps the address behind the typing, however long the reload takes to begin.
+  await page.evaluate(() => {
+    const { setTimeout } = window;
+    window.setTimeout = (callback, ms) => setTimeout(callback, ms >= 300 ? 60_000 : ms);
+  });
+  await editor.program.press("End");
+  await editor.program.press(";");
+  await expect.poll(() => stored(page, KEY)).toContain(`${MINE};`);
+  await page.reload();
+
+  await expect.poll(editor.text).toBe(`${MINE};`);
+  await expect(page.getByText("came from a link")).toHaveCount(0);
+  await editor.program.fill("// later");
+  await expect.poll(() => stored(page, KEY)).toBe("faultline-program,2\n// later");
+});
+
 test("an older tab adopts the program of a newer one", async ({ page, context }) => {
   const editor = protocolEditor(page);
   await open(page, CHALLENGE);

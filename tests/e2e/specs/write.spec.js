@@ -102,7 +102,11 @@ test("a program is saved, and neither starting again nor other people's links lo
     await expect.poll(() => parameter(page, "p")).toContain(`${value}0`);
   }
   await editor.program.fill(`// ${"x".repeat(17_000)}`);
-  await expect(page.locator("[data-announce]").filter({ hasText: "Your changes are not saved" })).toBeVisible();
+  await expect.poll(() => parameter(page, "p")).toBeFalsy();
+  await page.reload();
+  await expect.poll(editor.text).toBe(mine);
+  await expect(page.getByRole("region", { name: "Other versions" })).toContainText("x".repeat(17_000));
+  await open(page, "write/?c=wait-for-two&p=function+read(key)+{+reply(4)+}");
   await editor.button("Open my program").click();
   await expect.poll(editor.text).toBe(mine);
   await open(page, "write/");
@@ -190,6 +194,8 @@ test("homework by link has the teacher's question and starter", async ({ page, c
   await page.getByRole("link", { name: "Open it as they see it" }).click();
   await expect(page.getByRole("heading", { level: 2, name: "Why does <b>Cleo</b> see the old value?" })).toBeVisible();
   await expect(page.getByText("Show a solution")).toHaveCount(0);
+  await page.getByText("Set it as homework").click();
+  await expect(page.getByLabel("What students read")).toHaveValue("Why does <b>Cleo</b> see the old value?");
   await expect(editor.checks.first()).toContainText("Ana’s write of 1 at A timed out");
 });
 

@@ -2,21 +2,23 @@
 
 use faultline_model::scenario::Step;
 use faultline_script::challenges::Scenario;
-use faultline_script::program::Program;
 use yew::prelude::*;
 
 use super::state::EditorState;
 use super::storage::TaskStore;
+use crate::study::programs::Program;
 
-/// Shows what the user types, and saves it immediately unless the program came from a link.
+/// Shows what the user types, and saves it immediately. A program from a link does not replace the user's own.
 pub fn on_input(state: &EditorState) -> Callback<String> {
-    let language = state.params.program.language;
+    let needs_rewrite = state.params.program.needs_rewrite;
     let is_from_link = *state.is_from_link;
     let store = state.store();
     let state = state.clone();
     Callback::from(move |source| {
-        let program = Program { language, source };
-        if !is_from_link {
+        let program = Program { source, needs_rewrite };
+        if is_from_link {
+            store.edit_linked(program.clone());
+        } else {
             store.edit(program.clone());
         }
         state.show_program(program);

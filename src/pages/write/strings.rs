@@ -34,11 +34,12 @@ pub const COPY: &str = "Copy link";
 pub const COPIED: &str = "Link copied. It contains your program and this run.";
 pub const NOT_COPIED: &str = "The browser did not allow copying. Copy the address of this page instead.";
 pub const TOO_LONG: &str = "This program is too long for a link. Shorten it, or copy its text instead.";
-pub const NOT_SAVED: &str = "This program is too long for the page’s link. Copy its text before you reload or leave.";
+pub const NOT_SAVED: &str = "This page cannot use the browser’s storage, and the program is too long for the page’s link. Copy its text before you reload or leave.";
 pub const NO_WORKER: &str = "The JavaScript engine could not be loaded. Check your connection, and reload the page.";
 pub const NO_EDITOR: &str = "The editor could not be loaded. Check your connection, and reload the page.";
 
-pub const FROM_LINK: &str = "This program came from a link. Changes to it are not saved, so your own program is safe.";
+pub const FROM_LINK: &str =
+    "This program came from a link. Your changes to it are saved under “Other versions”, so your own program is safe.";
 pub const OPEN_OWN: &str = "Open my program";
 pub const ADOPT: &str = "Save this one instead";
 pub const STORAGE_FULL: &str =
@@ -47,12 +48,12 @@ pub const OTHER_TAB: &str = "This program was changed in another tab";
 pub const ADOPTED: &str = "The editor now shows the latest version.";
 pub const KEPT: &str = "Nothing is lost: that tab’s program is under “Other versions”, below the editor.";
 pub const VERSIONS: &str = "Other versions";
-pub const VERSIONS_HINT: &str = "These are your older programs, or came from another tab or a backup. If you open one, it swaps with your current program, so nothing is lost.";
+pub const VERSIONS_HINT: &str = "These are your older programs, or came from another tab, a link or a backup. If you open one, it swaps with your current program, so nothing is lost.";
 pub const OPEN_VERSION: &str = "Open this version";
 pub const DELETE_VERSION: &str = "Delete this version";
-pub const LEGACY: &str = "This program is in Faultline's older language, which only looks like JavaScript. For example, \
-                          a missing value counts as 0.";
-pub const TO_JAVASCRIPT: &str = "Run it as JavaScript";
+pub const NEEDS_REWRITE: &str = "This program is in Faultline’s old language, and must be rewritten in JavaScript before it \
+                                 can run. For example, a missing value is not 0: write disk[key]?.version ?? 0.";
+pub const REWRITTEN: &str = "I have rewritten it";
 
 pub const WRITE: &str = "Write a new value";
 pub const READ: &str = "Read";
@@ -100,10 +101,10 @@ pub fn failure_message(line: u16, text: &str) -> String {
 }
 
 /// Describes the result of a counterexample search, without the failure itself.
-pub fn search_result(SearchResult { found, n_runs, .. }: &SearchResult) -> String {
-    match found.as_ref().map(|counterexample| counterexample.how) {
+pub fn search_result(SearchResult { found, n_runs }: &SearchResult) -> String {
+    match found.as_ref().map(|counterexample| counterexample.method) {
         Some(SearchMethod::Shortest) => "The program fails even without faults.".to_owned(),
-        Some(SearchMethod::ByLuck) => "Random testing found a counterexample.".to_owned(),
+        Some(SearchMethod::Random) => "Random testing found a counterexample.".to_owned(),
         Some(SearchMethod::Prepared) => "The search found a counterexample.".to_owned(),
         None => {
             let runs = format_thousands((*n_runs).into());

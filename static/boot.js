@@ -267,8 +267,9 @@ document.addEventListener("faultline-trouble", ({ detail: { text } }) => report(
 
 /** The sheets of a workbook, for the program: what reads them is fetched with the first. */
 document.addEventListener("faultline-workbook", ({ detail: { file, resolve, reject } }) => {
-  const read = ([script, bytes]) => script.default(new Uint8Array(bytes));
-  Promise.all([import("./workbook.js"), file.arrayBuffer()]).then(read).then(resolve, reject);
+  const read = async (script) => script.default(new Uint8Array(await file.arrayBuffer()));
+  // Only a script that did not arrive rejects. A file that is no workbook gives no text.
+  import("./workbook.js").then((script) => read(script).then(resolve, () => resolve()), reject);
 });
 
 /** What the program asks of a script, which is fetched with the first request. */

@@ -14,7 +14,28 @@ const all = (node, name) => [...(node?.getElementsByTagNameNS("*", name) ?? [])]
 /** The words of a cell. Japanese ones may have their pronunciation beside them. */
 function words(node) {
   const parts = all(node, "t").filter((part) => part.parentNode.localName !== "rPh");
-  return decoded(parts.map((part) => part.textContent).join(""));
+  return decoded(parts.map(runText).join(""));
+}
+
+/** The characters that Unicode has raised or lowered, and the sign for all others, as in `file_import/html.rs`. */
+const SCRIPTS = {
+  superscript: { plain: "0123456789+-−=()ni", shifted: "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾ⁿⁱ", sign: "^" },
+  subscript: { plain: "0123456789+-−=()", shifted: "₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎", sign: "_" },
+};
+
+/**
+ * Returns a run of rich text, with a superscript written as `2³²` or `2^(k+1)`, and a subscript likewise.
+ * @param {Element} part The run's `t` element.
+ */
+function runText(part) {
+  const run = part.parentNode.localName === "r" ? part.parentNode : undefined;
+  const script = SCRIPTS[all(run, "vertAlign")[0]?.getAttribute("val")];
+  const text = part.textContent.trim();
+  if (!script || !text) return part.textContent;
+
+  const shifted = [...text].map((character) => script.shifted[script.plain.indexOf(character)]);
+  const marked = script.sign + (shifted.length === 1 ? text : `(${text})`);
+  return part.textContent.replace(text, () => (shifted.every(Boolean) ? shifted.join("") : marked));
 }
 
 /** `_x000D_` stands for a sign that XML does not allow. */

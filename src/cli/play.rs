@@ -31,7 +31,9 @@ impl Script {
     /// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
     pub fn read(file: &str, challenge: &str, is_javascript: bool) -> Result<Script, String> {
         let bytes = std::fs::read(file).map_err(|error| format!("cannot read {file}: {error}"))?;
-        Script::new(encoding_rs::UTF_8.decode(&bytes).0.into_owned(), challenge, is_javascript)
+        let source = faultline::platform::decode_file(&bytes);
+        let source = source.map_err(|_| format!("{file} is not text in UTF-8; save it in that encoding"))?;
+        Script::new(source.into_owned(), challenge, is_javascript)
     }
 
     /// Chooses the language. Saved programs have no marker, so whatever the legacy parser accepts stays legacy.

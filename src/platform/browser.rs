@@ -421,14 +421,17 @@ pub fn dispatch<'a>(name: &str, detail: impl Iterator<Item = (&'a str, JsValue)>
     }
 }
 
-/// Asks one of the page's JavaScript files to convert a file to text. Returns `None` if it cannot.
-pub async fn convert_with_script(name: &str, file: &Blob) -> Option<String> {
+/// Has one of the page's JavaScript files convert a file to text. Returns `None` if the script cannot read the file.
+///
+/// # Errors
+/// Fails if the script cannot be fetched.
+pub async fn convert_with_script(name: &str, file: &Blob) -> Result<Option<String>, JsValue> {
     let promise = js_sys::Promise::new(&mut |resolve, reject| {
         let values: [(&str, JsValue); 3] =
             [("file", file.into()), ("resolve", resolve.into()), ("reject", reject.into())];
         dispatch(name, values.into_iter());
     });
-    JsFuture::from(promise).await.ok()?.as_string()
+    Ok(JsFuture::from(promise).await?.as_string())
 }
 
 /// Sends a request to one of the page's JavaScript files, and returns its answer.

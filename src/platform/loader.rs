@@ -213,8 +213,16 @@ pub fn load_stylesheet(lab: &str) -> Option<JsFuture> {
 /// # Errors
 /// Returns the reason as a clause to end an error message with.
 pub async fn fetch_text(url: &str) -> Result<String, String> {
+    decode_utf8(fetch_bytes(url).await?)
+}
+
+/// Fetches a file from this site.
+///
+/// # Errors
+/// Returns the reason as a clause to end an error message with.
+pub async fn fetch_bytes(url: &str) -> Result<Vec<u8>, String> {
     let window = web_sys::window().ok_or("there is no window")?;
-    decode_utf8(read_body(window.fetch_with_str(url).into()).await?)
+    read_body(window.fetch_with_str(url).into()).await
 }
 
 /// Returns the file name of a lab's prerendered thumbnail. The build compresses files with this extension.

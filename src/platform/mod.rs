@@ -31,4 +31,4 @@ pub mod route;
 pub mod script_flags;
 pub mod share_request;
 
-pub use file_import::history as history_file;
+pub use file_import::{DecodeError, decode as decode_file, history as history_file};

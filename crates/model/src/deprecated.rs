@@ -470,14 +470,6 @@ pub mod in_counterexample {
     }
 }
 
-pub mod in_csv {
-    #[deprecated(note = "renamed to `CsvDialect`")]
-    pub type Form = crate::csv::CsvDialect;
-
-    #[deprecated(note = "renamed to `CsvState`")]
-    pub use crate::csv::CsvState as Place;
-}
-
 pub mod in_delivery_semantics {
     #[deprecated(note = "renamed to `DeliveryRun`")]
     pub type Run = crate::delivery_semantics::DeliveryRun;

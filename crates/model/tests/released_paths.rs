@@ -239,10 +239,6 @@ mod counterexample {
     };
 }
 
-mod csv {
-    use faultline_model::csv::{BadQuote, Cells, CsvDialect, CsvState, Form, Place, cell_length, unquote};
-}
-
 mod decimal {
     use faultline_model::decimal::{DIGITS_MAX, Decimal, DecimalError};
 }

@@ -3,8 +3,12 @@
 //! Either could also be intended, and both change the placement, so the user decides. A list in a URL is never checked,
 //! because it has to keep its result.
 
+use std::iter::once;
+
+use csv::Terminator;
 use faultline_model::placement::key_import::{ImportedKeys, Reader};
 
+use crate::platform::file_import::delimited::write_rows;
 use crate::platform::query::truncate;
 
 /// Labels of summary rows, in lower case.
@@ -110,14 +114,15 @@ fn is_sum_of_rows_above(imported: &ImportedKeys, at: usize) -> bool {
 pub fn write_csv<'a>(imported: &ImportedKeys, keys: impl Iterator<Item = (usize, &'a [u8])>) -> String {
     let columns = [("reads", &imported.reads), ("writes", &imported.writes), ("bytes", &imported.bytes)];
     let columns = columns.into_iter().filter_map(|(name, column)| Some((name, column.as_ref()?)));
-    let mut text = columns.clone().fold("key".to_owned(), |text, (name, _)| text + "," + name);
-    for (at, key) in keys {
-        let key = String::from_utf8_lossy(key);
-        text.push('\n');
-        let needs_quotes = key.contains([',', '"', '\n', '\r']);
-        text += &if needs_quotes { format!("\"{}\"", key.replace('"', "\"\"")) } else { key.into_owned() };
-        columns.clone().for_each(|(_, column)| text += &format!(",{}", column[at]));
-    }
+    let header = once("key").chain(columns.clone().map(|(name, _)| name)).map(str::to_owned).collect();
+    let rows = keys.map(|(at, key)| {
+        let numbers = columns.clone().map(|(_, column)| column[at].to_string());
+        once(String::from_utf8_lossy(key).into_owned()).chain(numbers).collect()
+    });
+
+    let mut text = write_rows(once(header).chain(rows), b',', Terminator::Any(b'\n'));
+    // In a link, the last line break would only take room.
+    text.pop();
     text
 }
 

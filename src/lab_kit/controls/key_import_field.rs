@@ -5,26 +5,31 @@
 //! padded keys. A file without keys changes nothing.
 //! Invalid rows are reported separately by [`import_report`], wherever the result is stored.
 
+use std::borrow::Cow;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_model::placement::key_import::{BadRow, Format, ImportedKeys};
+use faultline_model::placement::key_import::{BadRow, Format, ImportedKeys, Reader};
 use faultline_model::placement::keys::BYTES_MAX;
 use web_sys::{Blob, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::key_cleanup::{Cleanup, write_csv};
-use super::key_pieces::{PieceParser, late_encoding};
 use crate::platform::browser;
-use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
+use crate::platform::file_import::{self, Ambiguity, DecodeError, ImportBlocked, ImportOptions};
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, message, placeholder};
 use crate::viz::strings::{self, own_keys as key_strings};
 
-/// Bytes read per step: a few milliseconds of work, even on a slow phone.
+/// Bytes parsed per step: a few milliseconds of work, even on a slow phone.
 const PIECE_BYTES: usize = 1 << 17;
+/// The most bytes that are read of a file. Even in UTF-16, they hold more text than the parser takes, so it reports the
+/// excess.
+const FILE_BYTES_MAX: usize = 2 * BYTES_MAX + 8;
+/// The time after which parsing lets the browser paint, in milliseconds.
+const TASK_MS: f64 = 20.0;
 /// Interval between progress updates, in milliseconds.
 const PROGRESS_INTERVAL_MS: f64 = 150.0;
 
@@ -167,7 +172,7 @@ fn format_question(blob: Blob, ambiguity: &Ambiguity, importer: Importer) -> Htm
 /// Asks whether to make a correction.
 fn cleanup_question(import: Rc<KeyImport>, cleanup: Cleanup, importer: Importer) -> Html {
     let (question, labels) = cleanup.prompt(&import.imported);
-    let choice = |(label, at)| (label, ImportOptions { encoding: None, selection: Some(at) });
+    let choice = |(label, at)| (label, ImportOptions { selection: Some(at) });
     let ambiguity = Ambiguity { question, candidates: labels.into_iter().zip(0..).map(choice).collect() };
 
     let on_choose = Callback::from(move |options: ImportOptions| {
@@ -249,56 +254,61 @@ impl Importer {
     }
 
     /// Reads the whole blob, or stops early if `id` is no longer the current generation.
-    async fn read(&self, blob: &Blob, id: u32, mut options: ImportOptions) -> Result<KeyImport, ImportBlocked> {
+    async fn read(&self, blob: &Blob, id: u32, options: ImportOptions) -> Result<KeyImport, ImportBlocked> {
         let importers = file_import::load_importers().await?;
-        let blob = &(importers.first_sheet)(blob.clone()).await;
+        let blob = (importers.first_sheet)(blob.clone()).await?;
+        let bytes = browser::read_slice(&blob, 0, FILE_BYTES_MAX).await;
+        let bytes = bytes.ok_or(ImportBlocked::Invalid(key_strings::FAILED))?;
+        let source = if bytes.len() < FILE_BYTES_MAX { file_import::decode(&bytes)? } else { decode_cut(&bytes)? };
+
+        let start: String = source.chars().take(PIECE_BYTES).collect();
+        let layout = (importers.keys)(&start, options)?;
         // One byte over the limit, so that the parser notices the excess.
-        let n_bytes = (blob.size() as usize).min(BYTES_MAX + 1);
-        let keeps_text = n_bytes <= self.text_max;
+        let n_bytes = source.len().min(BYTES_MAX + 1);
+        let mut reader = Reader::new(n_bytes);
+        if let Some((layout, n_above)) = layout {
+            reader = reader.with_layout(layout, n_above);
+        }
 
-        let mut source_bytes = Vec::new();
-        let mut parser = PieceParser::plain(n_bytes);
+        self.feed(&mut reader, &source.as_bytes()[..n_bytes], id).await;
+        let imported = reader.finish();
+
+        // Keys in a URL are parsed without prompting the user, so convert the text to an unambiguous form.
+        let text =
+            (n_bytes <= self.text_max).then(|| if layout.is_none() { source.into_owned() } else { to_csv(&imported) });
+        Ok(KeyImport { imported, text: text.filter(|text| text.len() <= self.text_max) })
+    }
+
+    /// Parses a text piece by piece, so that the page stays responsive and shows the progress.
+    async fn feed(&self, reader: &mut Reader, text: &[u8], id: u32) {
         let mut n_read = 0;
-        let mut reported_ms = browser::clock_ms();
-        while n_read < n_bytes {
-            let end = (n_read + PIECE_BYTES).min(n_bytes);
-            let piece =
-                browser::read_slice(blob, n_read, end).await.ok_or(ImportBlocked::Invalid(key_strings::FAILED))?;
+        let mut yielded_ms = browser::clock_ms();
+        let mut reported_ms = yielded_ms;
+        for piece in text.chunks(PIECE_BYTES) {
             if self.generation.get() != id {
-                break;
+                return;
             }
-
-            let is_first_piece = n_read == 0;
-            let is_last_piece = end == n_bytes;
-            if is_first_piece {
-                parser = PieceParser::detect(&importers, &piece, n_bytes, options)?;
-            } else if parser.decoder.is_none()
-                && let Some(encoding) = late_encoding(&importers, &piece, options)?
-            {
-                // The first invalid UTF-8 may appear late. The text is then read again from the start in the new
-                // encoding.
-                options.encoding = Some(encoding);
-                n_read = 0;
-                continue;
-            }
-
-            parser.feed(&piece, is_first_piece, is_last_piece);
-            if keeps_text {
-                source_bytes.extend_from_slice(&piece);
-            }
-            n_read = end;
+            reader.feed(piece);
+            n_read += piece.len();
 
             if browser::clock_ms() - reported_ms > PROGRESS_INTERVAL_MS {
                 reported_ms = browser::clock_ms();
-                self.state.set(ImportState::Reading { n_bytes, n_read });
+                self.state.set(ImportState::Reading { n_bytes: text.len(), n_read });
+            }
+            if browser::clock_ms() - yielded_ms > TASK_MS {
+                browser::yield_now().await;
+                yielded_ms = browser::clock_ms();
             }
         }
-
-        let imported = parser.reader.finish();
-        // Keys in a URL are parsed without prompting the user, so convert the text to an unambiguous form.
-        let text = if parser.is_plain { String::from_utf8(source_bytes).ok() } else { Some(to_csv(&imported)) };
-        Ok(KeyImport { imported, text: text.filter(|text| keeps_text && text.len() <= self.text_max) })
     }
+}
+
+/// Decodes the start of a file, which may end within a character.
+fn decode_cut(bytes: &[u8]) -> Result<Cow<'_, str>, DecodeError> {
+    const CHAR_BYTES_MAX: usize = 4;
+
+    let mut texts = (0..CHAR_BYTES_MAX).map(|n_cut| file_import::decode(&bytes[..bytes.len() - n_cut]));
+    texts.find_map(Result::ok).ok_or(DecodeError::NotUtf8)
 }
 
 /// Serialises the keys and their columns as unambiguous CSV with a header.
@@ -359,8 +369,6 @@ pub fn import_summary(imported: &ImportedKeys, n_keys: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::placement::key_import::Reader;
-
     use super::*;
 
     fn check(text: &str, expect: &str) {
@@ -368,6 +376,12 @@ mod tests {
         reader.feed(text.as_bytes());
         let imported = reader.finish();
         assert_eq!(import_summary(&imported, imported.keys.len()), expect, "{text:?}");
+    }
+
+    #[test]
+    fn a_file_may_be_cut_within_a_character() {
+        assert_eq!(decode_cut(&"ann\n名".as_bytes()[..6]).as_deref(), Ok("ann\n"));
+        assert_eq!(decode_cut(b"Zo\xeb\nann\nbob"), Err(DecodeError::NotUtf8));
     }
 
     #[test]

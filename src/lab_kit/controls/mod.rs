@@ -3,7 +3,6 @@
 pub mod advanced;
 mod key_cleanup;
 pub mod key_import_field;
-mod key_pieces;
 pub mod list;
 pub mod lockable;
 pub mod read_out;

@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::class_tables::{self, ClassTablesProps};
 use crate::platform::browser;
 use crate::platform::file_import::mail::{self, MailText};
-use crate::platform::file_import::plain_text;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::class_results::Source;
@@ -42,7 +41,7 @@ fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailTex
     if mail::needs_reader(bytes) {
         Some(Source { file: file.to_owned(), texts: read_mail?(bytes) })
     } else {
-        Some(Source::from_text(file, plain_text(bytes)))
+        Some(Source::from_bytes(file, bytes))
     }
 }
 

@@ -1,9 +1,11 @@
-//! Reads and writes delimited text (comma, semicolon, tab or pipe), tracking each cell's position. Cell parsing is
-//! shared with key lists through [`faultline_model::csv`].
+//! Reads delimited text (comma, semicolon, tab or pipe) with [`faultline_model::csv`], tracking each cell's position,
+//! and writes it with the `csv` crate.
 //!
 //! Blank rows are skipped. An unclosed quote loses only its own line: parsing resumes on the next.
 
-use faultline_model::csv::{BadQuote, CsvDialect, cell_length, unquote};
+use csv::{Terminator, WriterBuilder};
+use faultline_model::csv::{BadQuote, CellReader, CsvDialect};
+pub use faultline_model::csv::{Precedence, SEPARATORS, find_separator};
 
 use super::ImportBlocked;
 use super::{ImportError, Position, TEXT_MAX};
@@ -11,15 +13,12 @@ use super::{ImportError, Position, TEXT_MAX};
 /// A row's cells, each with its position.
 pub type Row = Vec<(String, Position)>;
 
-/// The candidate separators. The later ones are rare in ordinary text.
-pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
-
 /// An iterator over the non-blank rows of a text, or their errors.
-#[derive(Clone)]
 pub struct Rows<'a> {
     rest: &'a str,
-    /// The one-based number of the next line.
-    line: usize,
+    /// The position at which `rest` starts.
+    position: Position,
+    cells: CellReader,
     separator: char,
     /// The number of characters after which a quoted cell is taken to lack its closing quote.
     cell_max: Option<usize>,
@@ -41,7 +40,8 @@ impl Iterator for Rows<'_> {
 
 impl<'a> Rows<'a> {
     pub fn new(text: &'a str, separator: char) -> Rows<'a> {
-        Rows { rest: text, line: 1, separator, cell_max: Some(2 * TEXT_MAX) }
+        let cells = CellReader::new(CsvDialect { separator: separator as u8, is_spaced: true });
+        Rows { rest: text, position: Position { line: 1, column: 1 }, cells, separator, cell_max: Some(2 * TEXT_MAX) }
     }
 
     /// Allows cells of any length.
@@ -51,81 +51,51 @@ impl<'a> Rows<'a> {
 
     /// Skips ahead to a line.
     pub fn skip_to(mut self, line: usize) -> Rows<'a> {
-        while self.line < line {
-            self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);
-            self.line += 1;
+        while self.position.line < line && !self.rest.is_empty() {
+            self.end_line();
         }
         self
     }
 
     fn row(&mut self) -> Result<Row, ImportError> {
-        let start = self.rest;
-        let first_line = self.line;
-        let mut cursor = Cursor { rest: start, position: Position { line: first_line, column: 1 } };
-        let dialect = CsvDialect { separator: self.separator as u8, is_spaced: true };
+        let start = (self.rest, self.position);
         let mut row = Vec::new();
         loop {
-            let position = cursor.position;
-            match cursor.cell(dialect, self.cell_max) {
+            let position = self.position;
+            match self.cell() {
                 Ok(text) => row.push((text, position)),
                 Err(error) => {
                     // Recover at the next line.
-                    self.rest = start.split_once('\n').map_or("", |(_, rest)| rest);
-                    self.line = first_line + 1;
+                    (self.rest, self.position) = start;
+                    self.end_line();
                     return Err(ImportError { position, message: error.to_string() });
                 }
             }
-            if !cursor.skip(self.separator) {
+            if !self.rest.starts_with(self.separator) {
                 break;
             }
+            self.advance(1);
         }
-        cursor.end_line();
-        self.rest = cursor.rest;
-        self.line = cursor.position.line;
+        self.end_line();
         Ok(row)
     }
-}
 
-/// A cursor that parses the cells of a row.
-struct Cursor<'a> {
-    rest: &'a str,
-    position: Position,
-}
-
-impl Cursor<'_> {
-    fn cell(&mut self, dialect: CsvDialect, cell_max: Option<usize>) -> Result<String, BadQuote> {
+    fn cell(&mut self) -> Result<String, BadQuote> {
         let is_quoted = self.rest.trim_start_matches(' ').starts_with('"');
-        let limit = if is_quoted { cell_max.and_then(|max| self.rest.char_indices().nth(max)) } else { None };
-        let within = &self.rest.as_bytes()[..limit.map_or(self.rest.len(), |(at, _)| at)];
+        let limit = if is_quoted { self.cell_max.and_then(|max| self.rest.char_indices().nth(max)) } else { None };
+        let within = &self.rest[..limit.map_or(self.rest.len(), |(at, _)| at)];
 
-        let length = match cell_length(within, dialect) {
-            Ok(length) => length,
+        let (text, length) = match self.cells.read(within.as_bytes()) {
+            Ok((text, length)) => (String::from_utf8_lossy(text).into_owned(), length),
             // Cells pasted from a spreadsheet do not escape their quotes.
-            Err(_) if dialect.separator == b'\t' => return Ok(self.verbatim_cell()),
+            Err(_) if self.separator == '\t' => {
+                let length = self.rest.find(['\t', '\n']).unwrap_or(self.rest.len());
+                (self.rest[..length].to_owned(), length)
+            }
             Err(error) => return Err(error),
         };
-
-        let mut text = Vec::new();
-        unquote(&within[..length], dialect, &mut text);
         self.advance(length);
-        Ok(String::from_utf8_lossy(&text).into_owned())
-    }
-
-    /// Consumes the text up to the next tab or line break.
-    fn verbatim_cell(&mut self) -> String {
-        let length = self.rest.find(['\t', '\n']).unwrap_or(self.rest.len());
-        let text = self.rest[..length].to_owned();
-        self.advance(length);
-        text
-    }
-
-    /// Consumes a separator. Returns whether there was one.
-    fn skip(&mut self, separator: char) -> bool {
-        let found = self.rest.starts_with(separator);
-        if found {
-            self.advance(separator.len_utf8());
-        }
-        found
+        Ok(text)
     }
 
     fn end_line(&mut self) {
@@ -164,18 +134,22 @@ pub fn escape_formula(cell: String) -> String {
     cell.split_inclusive(CELL_BREAKS).flat_map(|part| [if is_formula(part) { "'" } else { "" }, part]).collect()
 }
 
-/// Quotes a cell if necessary.
-pub fn quote_cell(text: &str) -> String {
-    if text.bytes().any(|byte| matches!(byte, b',' | b';' | b'"' | b'\n' | b'\r' | b'\t' | b'#')) {
-        format!("\"{}\"", text.replace('"', "\"\""))
-    } else {
-        text.to_owned()
+/// Writes a table with this separator and line ending. Its rows may differ in length.
+pub fn write_rows(rows: impl IntoIterator<Item = Vec<String>>, separator: u8, terminator: Terminator) -> String {
+    let mut bytes = Vec::new();
+    let mut writer =
+        WriterBuilder::new().delimiter(separator).terminator(terminator).flexible(true).from_writer(&mut bytes);
+    for row in rows {
+        writer.write_record(row).expect("writing to memory cannot fail");
     }
+    drop(writer);
+    String::from_utf8(bytes).expect("the cells are UTF-8")
 }
 
-/// Formats a CSV line, with formulas escaped.
-pub fn format_row(row: Vec<String>) -> String {
-    row.into_iter().map(|text| quote_cell(&escape_formula(text))).collect::<Vec<_>>().join(",") + "\r\n"
+/// Writes a CSV file for spreadsheets, with a byte order mark and with formulas escaped.
+pub fn write_spreadsheet(rows: impl IntoIterator<Item = Vec<String>>) -> String {
+    let escaped = rows.into_iter().map(|row| row.into_iter().map(escape_formula).collect());
+    format!("{BOM}{}", write_rows(escaped, b',', Terminator::CRLF))
 }
 
 /// Reverses [`escape_formula`].
@@ -189,14 +163,13 @@ pub fn unescape_formula(cell: String) -> String {
 /// # Errors
 /// Fails if the spreadsheet has rounded the timestamps.
 pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
-    for separator in SEPARATORS {
+    let lines = find_separator(Precedence::CommaFirst, |separator| {
         let rows = Rows::new(&text, separator).map(backup_cells);
         let mut rows = rows.skip_while(|row| row[0] != "faultline-progress" || row.len() < 2).peekable();
-        if rows.peek().is_some() {
-            return backup_lines(rows);
-        }
-    }
-    Ok(text)
+        rows.peek()?;
+        Some(backup_lines(rows))
+    });
+    lines.unwrap_or(Ok(text))
 }
 
 fn backup_cells(row: Result<Row, ImportError>) -> Vec<String> {

@@ -1,11 +1,11 @@
-//! Format detection for key lists: encoding, separator, header line and key column.
+//! Layout detection for key lists: separator, header line and key column.
 //!
 //! A list in the format that the placement lab documents goes straight to the lab's parser. For any other table, the
 //! user sees a preview of each column and picks the one with the keys.
 
 use faultline_model::placement::key_import::{Format, Layout, NUMBERS};
 
-use super::delimited::{Row, Rows, SEPARATORS};
+use super::delimited::{Precedence, Row, Rows, find_separator};
 use super::encoding;
 use super::{Ambiguity, ImportBlocked, ImportOptions};
 use crate::platform::query::truncate;
@@ -18,45 +18,38 @@ const COLUMNS_MAX: usize = 8;
 /// The number of cells shown of each.
 const PREVIEW_ROWS: usize = 4;
 
-/// The detected format of a key list.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct KeyListFormat {
-    pub encoding: &'static str,
-    /// The row layout and the number of lines to skip, if the lab's parser cannot detect them itself.
-    pub layout: Option<(Layout, u32)>,
-}
+/// The row layout and the number of lines to skip, or `None` if the lab's parser can detect them itself.
+pub type KeyListLayout = Option<(Layout, u32)>;
 
-/// Detects a key list's format from its first bytes.
+/// Detects a key list's layout from its first lines.
 ///
 /// # Errors
-/// Fails if the file is binary or ambiguous.
-pub fn detect_format(prefix: &[u8], options: ImportOptions) -> Result<KeyListFormat, ImportBlocked> {
-    let label = encoding::detect_encoding(prefix, options)?;
-    let text = encoding::decode(prefix, ImportOptions { encoding: Some(label), selection: None })?;
-    Ok(KeyListFormat { encoding: label, layout: layout(&text, ImportOptions { encoding: Some(label), ..options })? })
+/// Fails if the user has to choose the column with the keys.
+pub fn detect_layout(start: &str, options: ImportOptions) -> Result<KeyListLayout, ImportBlocked> {
+    let text = encoding::normalise_line_endings(start);
+    let text = encoding::code_block(&text).unwrap_or(text);
+    find_separator(Precedence::CommaFirst, |separator| table_layout(&text, separator, options)).unwrap_or(Ok(None))
 }
 
-fn layout(text: &str, options: ImportOptions) -> Result<Option<(Layout, u32)>, ImportBlocked> {
-    for separator in SEPARATORS {
-        let rows = Rows::new(text, separator).flatten().filter(|row| !row[0].0.starts_with("sep="));
-        let rows: Vec<Row> = rows.take(SAMPLE_ROWS).collect();
-        // The lab's parser does not detect pipes as separators, and assumes that the table starts on the first line.
-        let needs_layout = |line: u32| line > 1 || separator == '|';
+/// Returns `None` if the text is no table with this separator.
+fn table_layout(text: &str, separator: char, options: ImportOptions) -> Option<Result<KeyListLayout, ImportBlocked>> {
+    let rows = Rows::new(text, separator).flatten().filter(|row| !row[0].0.starts_with("sep="));
+    let rows: Vec<Row> = rows.take(SAMPLE_ROWS).collect();
+    // The lab's parser does not detect pipes as separators, and assumes that the table starts on the first line.
+    let needs_layout = |line: u32| line > 1 || separator == '|';
 
-        if let Some(header) = rows.iter().find(|row| is_header(row, separator)) {
-            let line = line_of(header);
-            return Ok(needs_layout(line).then(|| (layout_of(header, separator), line)));
-        }
-
-        let Some(table) = from_table_start(&rows) else { continue };
-        let layout = layout_of(&table[0], separator);
-        if layout.format != Format::Table {
-            return choose_column(table, separator, options).map(Some);
-        }
-        let line = line_of(&table[0]);
-        return Ok(needs_layout(line).then_some((layout, line - 1)));
+    if let Some(header) = rows.iter().find(|row| is_header(row, separator)) {
+        let line = line_of(header);
+        return Some(Ok(needs_layout(line).then(|| (layout_of(header, separator), line))));
     }
-    Ok(None)
+
+    let table = from_table_start(&rows)?;
+    let layout = layout_of(&table[0], separator);
+    if layout.format != Format::Table {
+        return Some(choose_column(table, separator, options).map(Some));
+    }
+    let line = line_of(&table[0]);
+    Some(Ok(needs_layout(line).then_some((layout, line - 1))))
 }
 
 fn line_of(row: &Row) -> u32 {
@@ -87,7 +80,7 @@ fn choose_column(rows: &[Row], separator: char, options: ImportOptions) -> Resul
     let n_fields = rows[0].len();
     let has_header = !(0..n_fields).any(|column| is_number(cell(rows, 0, column)));
     let Some(key) = options.selection else {
-        return Err(ImportBlocked::Ambiguous(column_prompt(rows, has_header, options)));
+        return Err(ImportBlocked::Ambiguous(column_prompt(rows, has_header)));
     };
     if key >= n_fields {
         return Ok((Layout::LINES, 0));
@@ -104,9 +97,9 @@ fn choose_column(rows: &[Row], separator: char, options: ImportOptions) -> Resul
 }
 
 /// Asks which column has the keys. The selection after the last column stands for whole lines.
-fn column_prompt(rows: &[Row], has_header: bool, options: ImportOptions) -> Ambiguity {
+fn column_prompt(rows: &[Row], has_header: bool) -> Ambiguity {
     let n_fields = rows[0].len();
-    let selecting = |column: usize| ImportOptions { selection: Some(column), ..options };
+    let selecting = |column: usize| ImportOptions { selection: Some(column) };
 
     let mut candidates = Vec::new();
     for column in 0..n_fields.min(COLUMNS_MAX) {
@@ -144,17 +137,18 @@ mod tests {
 
     /// Checks the imported keys with their read counts, or the candidates offered.
     fn check(bytes: &[u8], selection: Option<usize>, expect: &str) {
-        let actual = match detect_format(bytes, ImportOptions { encoding: None, selection }) {
+        let text = encoding::decode(bytes).expect("the list is text");
+        let actual = match detect_layout(&text, ImportOptions { selection }) {
             Err(ImportBlocked::Invalid(message)) => message.to_owned(),
             Err(ImportBlocked::Ambiguous(ambiguity)) => {
                 ambiguity.candidates.iter().map(|(label, _)| label.as_str()).collect::<Vec<_>>().join(" | ")
             }
-            Ok(format) => {
+            Ok(layout) => {
                 let mut reader = Reader::new(bytes.len());
-                if let Some((layout, n_skipped)) = format.layout {
+                if let Some((layout, n_skipped)) = layout {
                     reader = reader.with_layout(layout, n_skipped);
                 }
-                reader.feed(encoding::Decoder::new(format.encoding).decode(bytes, true).as_bytes());
+                reader.feed(text.as_bytes());
                 let imported = reader.finish();
                 let reads =
                     |at: usize| imported.reads.as_ref().map_or(String::new(), |reads| format!("={}", reads[at]));
@@ -189,10 +183,8 @@ mod tests {
     }
 
     #[test]
-    fn any_encoding_is_accepted_and_binary_files_are_not() {
+    fn a_byte_order_mark_is_no_part_of_the_first_key() {
         check(b"\xff\xfea\0n\0n\0\n\0b\0", None, "ann b");
-        check(b"J\xfcrgen\nZo\xeb\n", None, "J\u{fc}rgen Zo\u{eb}");
-        check(b"PK\x03\x04\0\0", None, encoding::WORKBOOK_ERROR);
-        check(b"\x89PNG\0\0\0\r", None, encoding::BINARY_FILE_ERROR);
+        check(b"\xef\xbb\xbfkey|reads\rann|3\r", None, "ann=3");
     }
 }

@@ -1,29 +1,26 @@
-//! Extracts the text of saved emails (`.eml` and `.mbox`) and of web pages, using `mail-parser` for MIME.
+//! Extracts the text of saved emails (`.eml` and `.mbox`) and of web pages, using `mail-parser` for MIME and
+//! charsets. Its own conversion of HTML joins the lines of `<div>` elements, so [`html`] does that.
 //!
-//! The library is large, so call [`read_mail`] only from a lazy-loaded chunk. [`needs_reader`] does not link it in.
+//! The libraries are large, so call [`read_mail`] only from a lazy-loaded chunk. [`needs_reader`] does not link them in.
 
 use mail_parser::decoders::base64::base64_decode;
-use mail_parser::decoders::html::html_to_text;
 use mail_parser::decoders::quoted_printable::quoted_printable_decode;
 use mail_parser::mailbox::mbox::MessageIterator;
-use mail_parser::{Encoding, Message, MessageParser, MessagePart, MimeHeaders, PartType};
+use mail_parser::{Encoding, Message, MessageParser, MessagePart, PartType};
 
-use super::encoding::Decoder;
-use super::plain_text;
+use super::{DecodeError, decode, html, plain_text};
 
 /// The start of each message in an mbox file.
 const MBOX_SEPARATOR: &[u8] = b"From ";
 /// The deepest nesting of forwarded messages that is read.
 const DEPTH_MAX: usize = 8;
-/// Tags that start a new line. `html_to_text` itself knows only a bare `<br>` and `</p>`.
-const LINE_TAGS: [&str; 7] = ["br", "div", "p", "pre", "li", "tr", "blockquote"];
 
 /// A message body or a text attachment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MailText {
     /// The sender's name, or else their address. Empty if the message has neither.
     pub sender: String,
-    pub text: String,
+    pub text: Result<String, DecodeError>,
 }
 
 /// Returns whether the bytes are an mbox file, or start with the header of an email that has a MIME field. Text that
@@ -31,7 +28,7 @@ pub struct MailText {
 pub fn is_mail(bytes: &[u8]) -> bool {
     let starts_with =
         |line: &[u8], name: &[u8]| line.get(..name.len()).is_some_and(|start| start.eq_ignore_ascii_case(name));
-    let mut header = without_bom(bytes).split(|byte| *byte == b'\n').take_while(|line| !line.trim_ascii().is_empty());
+    let mut header = bytes.split(|byte| *byte == b'\n').take_while(|line| !line.trim_ascii().is_empty());
     let is_mbox = bytes.starts_with(MBOX_SEPARATOR) && header.clone().any(|line| starts_with(line, b"from:"));
     let is_mime_field =
         |line: &[u8]| starts_with(line, b"content-type:") || starts_with(line, b"content-transfer-encoding:");
@@ -45,26 +42,25 @@ pub fn needs_reader(bytes: &[u8]) -> bool {
 
 /// Returns whether the bytes start with a common tag. A chat log may start with `<ana>`.
 fn is_html(bytes: &[u8]) -> bool {
-    const FIRST_TAGS: [&str; 9] = ["!doctype", "?xml", "!--", "html", "head", "meta", "body", "table", "span"];
+    const FIRST_TAGS: &str = "!doctype ?xml !-- html head meta body table span br div p pre li tr blockquote";
     // Skipping the other bytes reads the ASCII of UTF-16 too.
     let ascii = bytes.iter().take(200).filter(|byte| (1..128).contains(*byte));
     let start: String = ascii.map(|byte| char::from(byte.to_ascii_lowercase())).collect();
     let tag = start.trim_start().strip_prefix('<').and_then(|rest| rest.split(['>', ' ', '\r', '\n']).next());
-    tag.is_some_and(|tag| FIRST_TAGS.contains(&tag) || LINE_TAGS.contains(&tag))
-}
-
-fn without_bom(bytes: &[u8]) -> &[u8] {
-    bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)
+    tag.is_some_and(|tag| FIRST_TAGS.split(' ').any(|known| known == tag))
 }
 
 /// Returns the bodies and text attachments of one message or of an mbox file, including those of forwarded messages.
 /// Of alternative bodies, it takes the plain text. An HTML file counts as a body without a sender.
 pub fn read_mail(bytes: &[u8]) -> Vec<MailText> {
     if is_html(bytes) {
-        return vec![MailText { sender: String::new(), text: html_lines(&plain_text(bytes)) }];
+        return vec![MailText { sender: String::new(), text: plain_text(bytes).map(html_text) }];
     }
+
+    // An editor may have added a byte order mark. A file that is not Unicode as a whole has a charset for each part.
+    let text = decode(bytes);
     let mut texts = Vec::new();
-    collect_file(bytes, 0, &mut texts);
+    collect_file(text.as_deref().map_or(bytes, str::as_bytes), 0, &mut texts);
     texts
 }
 
@@ -77,7 +73,7 @@ fn collect_file(bytes: &[u8], depth: usize, texts: &mut Vec<MailText>) {
     if bytes.starts_with(MBOX_SEPARATOR) {
         MessageIterator::new(bytes).flatten().for_each(|message| collect(message.contents()));
     } else {
-        collect(without_bom(bytes));
+        collect(bytes);
     }
 }
 
@@ -86,14 +82,15 @@ fn collect_message(message: &Message, depth: usize, texts: &mut Vec<MailText>) {
         return;
     }
     let from = message.from().and_then(|from| from.first());
-    let sender = from.and_then(|from| from.name().or(from.address())).unwrap_or_default();
+    let name = from.and_then(|from| from.name()).filter(|name| !is_garbled(name));
+    let sender = name.or(from.and_then(|from| from.address())).unwrap_or_default();
     for (part, id) in message.parts.iter().zip(0..) {
         if !message.text_body.contains(&id) && !message.attachments.contains(&id) {
             continue;
         }
         let text = match &part.body {
-            PartType::Text(text) => repair_charset(text, part, message),
-            PartType::Html(html) => html_lines(&repair_charset(html, part, message)),
+            PartType::Text(text) => part_text(text, part, message),
+            PartType::Html(html) => part_text(html, part, message).map(html_text),
             PartType::Binary(bytes) if is_mail(bytes) => {
                 collect_file(bytes, depth + 1, texts);
                 continue;
@@ -109,65 +106,30 @@ fn collect_message(message: &Message, depth: usize, texts: &mut Vec<MailText>) {
     }
 }
 
-/// Decodes a part again if the library could not: it has no tables for East Asian charsets, and attachments often
-/// declare no charset.
-fn repair_charset(text: &str, part: &MessagePart, message: &Message) -> String {
-    let is_garbled = text.contains([char::REPLACEMENT_CHARACTER, '\0', '\x1b']);
-    if is_garbled && let Some(decoded) = decode_part(part, message) {
-        return decoded;
-    }
-    text.to_owned()
+/// Returns whether the library lacked a text's charset. It has no East Asian ones, of which ISO-2022 has escapes.
+fn is_garbled(text: &str) -> bool {
+    text.contains([char::REPLACEMENT_CHARACTER, '\0', '\x1b'])
 }
 
-fn decode_part(part: &MessagePart, message: &Message) -> Option<String> {
-    let raw = message.raw_message.get(part.offset_body as usize..part.offset_end as usize)?;
-    let bytes = match part.encoding {
-        Encoding::None => raw.to_vec(),
-        Encoding::QuotedPrintable => quoted_printable_decode(raw)?,
-        Encoding::Base64 => base64_decode(raw)?,
-    };
+/// Returns a part's `text` as the library has decoded it. An attachment in UTF-16 often declares no charset, so a
+/// garbled part is read like any other file.
+fn part_text(text: &str, part: &MessagePart, message: &Message) -> Result<String, DecodeError> {
+    if !is_garbled(text) {
+        return Ok(text.to_owned());
+    }
 
-    let charset = part.content_type().and_then(|content_type| content_type.attribute("charset"));
-    // These two are defaults, which mail programs also declare for files in other encodings.
-    let charset = charset.filter(|label| !["utf-8", "us-ascii"].contains(&label.to_ascii_lowercase().as_str()));
-    let text = charset.map(|label| Decoder::decode_all(label, &bytes)).filter(|text| !text.is_empty());
-    Some(text.unwrap_or_else(|| plain_text(&bytes)))
+    let raw = message.raw_message.get(part.offset_body as usize..part.offset_end as usize);
+    let bytes = raw.and_then(|raw| match part.encoding {
+        Encoding::None => Some(raw.to_vec()),
+        Encoding::QuotedPrintable => quoted_printable_decode(raw),
+        Encoding::Base64 => base64_decode(raw),
+    });
+    let text = bytes.and_then(|bytes| plain_text(&bytes).ok());
+    text.filter(|text| !text.contains('\x1b')).ok_or(DecodeError::NotUtf8)
 }
 
-/// Converts HTML to text, keeping the line breaks that a reader sees.
-fn html_lines(html: &str) -> String {
-    // Every piece but the first is a tag without its `<`, followed by the text up to the next tag.
-    let mut pieces = html.split('<');
-    let mut with_breaks = pieces.next().unwrap_or_default().to_owned();
-    let mut is_preformatted = false;
-
-    for piece in pieces {
-        let tag = piece.trim_start_matches('/').split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default();
-        let tag = tag.to_ascii_lowercase();
-        if tag == "pre" {
-            is_preformatted = !piece.starts_with('/');
-        }
-
-        let text = if LINE_TAGS.contains(&tag.as_str())
-            && let Some((_, after_tag)) = piece.split_once('>')
-        {
-            // Adjacent blocks are one line break apart, and a wrapped answer must not be split by a blank line.
-            if tag == "br" || !with_breaks.trim_end().ends_with("<br>") {
-                with_breaks += "<br>";
-            }
-            after_tag
-        } else {
-            with_breaks.push('<');
-            piece
-        };
-
-        if is_preformatted {
-            with_breaks += &text.replace('\n', "<br>");
-        } else {
-            with_breaks += text;
-        }
-    }
-    html_to_text(&with_breaks)
+fn html_text(html: String) -> String {
+    html::to_text(&html).text
 }
 
 #[cfg(test)]
@@ -177,27 +139,29 @@ mod tests {
 
     fn texts(bytes: &[u8]) -> Vec<String> {
         assert!(is_mail(bytes));
-        read_mail(bytes).into_iter().map(|mail| format!("{}: {}", mail.sender, mail.text.trim())).collect()
+        let describe =
+            |mail: MailText| format!("{}: {}", mail.sender, mail.text.as_deref().map_or("refused", str::trim));
+        read_mail(bytes).into_iter().map(describe).collect()
     }
 
     #[test]
-    fn declared_charsets_are_decoded() {
-        for (charset, name) in [("iso-8859-1", "Zoë"), ("shift_jis", "山田"), ("iso-2022-jp", "山田"), ("gbk", "王")]
-        {
+    fn a_body_is_decoded_with_its_charset_or_refused() {
+        for (charset, body, expected) in [
+            ("iso-8859-1", b"Zo\xeb".as_slice(), "Zoë"),
+            ("windows-1251", b"\xc0\xed\xff", "Аня"),
+            ("utf-8", b"Zo\xeb", "refused"),
+            ("unknown-8bit", b"J\xfcrgen", "refused"),
+            ("shift_jis", b"\x8e\x52\x93\x63", "refused"),
+            ("iso-2022-jp", b"\x1b$B;3ED\x1b(B", "refused"),
+        ] {
             let header = format!("From: a@example.org\r\nContent-Type: text/plain; charset={charset}\r\n\r\n");
-            let body = encoding_rs::Encoding::for_label(charset.as_bytes()).expect("a known charset").encode(name).0;
-            assert_eq!(
-                texts(&[header.as_bytes(), &body[..]].concat()),
-                [format!("a@example.org: {name}")],
-                "{charset}"
-            );
+            assert_eq!(texts(&[header.as_bytes(), body].concat()), [format!("a@example.org: {expected}")], "{charset}");
         }
     }
 
     #[test]
-    fn an_unknown_charset_falls_back_to_detection() {
-        let mail = b"From: a@example.org\nContent-Type: text/plain; charset=unknown-8bit\n\nJ\xfcrgen";
-        assert_eq!(texts(mail), ["a@example.org: Jürgen"]);
+    fn a_byte_order_mark_does_not_hide_the_sender() {
+        assert_eq!(texts("\u{feff}From: Ana <a@example.org>\nContent-Type: text/plain\n\nHi".as_bytes()), ["Ana: Hi"]);
     }
 
     #[test]
@@ -210,7 +174,7 @@ mod tests {
     #[test]
     fn html_keeps_its_visible_line_breaks() {
         let html = "<div>a\nb</div><div>c<br class=x>d &amp; e</div><pre>f\n<b>g</b>\nh</pre>";
-        assert_eq!(html_lines(html).trim(), "a b\nc\nd & e\nf\ng\nh");
+        assert_eq!(read_mail(html.as_bytes())[0].text.as_deref(), Ok("a b\nc\nd & e\nf\ng\nh"));
     }
 
     #[test]

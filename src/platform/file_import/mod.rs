@@ -1,12 +1,12 @@
-//! File import, shared by decks, backups and key lists: encoding detection and CSV parsing.
+//! File import, shared by decks, backups, key lists, histories and class results.
 //!
 //! ```text
 //! bytes ──encoding──▶ text ──delimited──▶ rows of cells ──▶ caller
-//!            └──────────────────┴──▶ Ambiguity: the user picks one of several previews
+//!                                              └──▶ Ambiguity: the user picks one of several previews
 //! ```
 //!
-//! Nothing is guessed silently. If the bytes have only one plausible interpretation, it is used. Otherwise an
-//! [`Ambiguity`] previews each one, and the file is read again with the user's choice.
+//! Nothing is guessed silently. If a table has several plausible interpretations, an [`Ambiguity`] previews each one,
+//! and the file is read again with the user's choice.
 //!
 //! The parsers are a separate chunk, lazy-loaded with the first file.
 //!
@@ -16,6 +16,7 @@
 pub mod delimited;
 mod encoding;
 pub mod history;
+pub mod html;
 pub mod key_list;
 pub mod mail;
 
@@ -26,6 +27,7 @@ use web_sys::Blob;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+pub use self::encoding::{DecodeError, decode, plain_text};
 use crate::platform::browser;
 
 /// Marks the start of a sheet in a converted workbook. The sheet's name follows, then its table on the next line.
@@ -60,8 +62,6 @@ impl fmt::Display for ImportError {
 /// The user's answers to any [`Ambiguity`] so far.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ImportOptions {
-    /// The encoding's label in the WHATWG Encoding Standard.
-    pub encoding: Option<&'static str>,
     /// The index of the chosen column or row.
     pub selection: Option<usize>,
 }
@@ -80,6 +80,12 @@ pub enum ImportBlocked {
     /// The problem and its fix, as a sentence.
     Invalid(&'static str),
     Ambiguous(Ambiguity),
+}
+
+impl From<DecodeError> for ImportBlocked {
+    fn from(error: DecodeError) -> ImportBlocked {
+        ImportBlocked::Invalid(error.message())
+    }
 }
 
 impl Ambiguity {
@@ -104,49 +110,35 @@ impl Ambiguity {
 #[derive(Clone, Copy)]
 pub struct Importers {
     /// Converts a workbook's first sheet to a text table. Other files pass through.
-    pub first_sheet: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
+    pub first_sheet: fn(Blob) -> Conversion,
     /// Converts all sheets of a workbook, each after a [`SHEET_MARKER`]. Other files pass through.
-    pub all_sheets: fn(Blob) -> Pin<Box<dyn Future<Output = Blob>>>,
+    pub all_sheets: fn(Blob) -> Conversion,
     /// Decodes a file to NFC-normalised text.
-    pub text: fn(&[u8], ImportOptions) -> Result<String, ImportBlocked>,
+    pub text: fn(&[u8]) -> Result<String, ImportBlocked>,
     /// Decodes a backup and restores its original format.
     pub backup: fn(&[u8]) -> Result<String, ImportBlocked>,
-    /// Detects the format of a key list from its first bytes.
-    pub keys: fn(&[u8], ImportOptions) -> Result<key_list::KeyListFormat, ImportBlocked>,
-    /// Creates a streaming decoder for an encoding.
-    pub decoder: fn(&str) -> StreamDecoder,
+    /// Detects the layout of a key list from its first lines.
+    pub keys: fn(&str, ImportOptions) -> Result<key_list::KeyListLayout, ImportBlocked>,
 }
 
-/// Decodes the next bytes of a stream. The flag marks the last call.
-type StreamDecoder = Box<dyn FnMut(&[u8], bool) -> String>;
+/// A file while it is converted. It fails if the script that reads workbooks cannot be fetched.
+type Conversion = Pin<Box<dyn Future<Output = Result<Blob, ImportBlocked>>>>;
 
 const IMPORTERS: Importers = Importers {
     first_sheet: |file| Box::pin(convert_workbook(file, first_sheet)),
     all_sheets: |file| Box::pin(convert_workbook(file, |text| text)),
-    text: |bytes, options| encoding::decode(bytes, options).map(encoding::to_nfc),
-    backup: |bytes| {
-        let text = match encoding::decode(bytes, ImportOptions::default()) {
-            // A backup is ASCII, so any code page will do.
-            Err(ImportBlocked::Ambiguous(ambiguity)) => encoding::decode(bytes, ambiguity.candidates[0].1),
-            text => text,
-        };
-        delimited::normalise_backup(text?)
-    },
-    keys: key_list::detect_format,
-    decoder: |label| {
-        let mut decoder = encoding::Decoder::new(label);
-        Box::new(move |bytes, is_last| decoder.decode(bytes, is_last))
-    },
+    text: |bytes| table_text(bytes).map(encoding::to_nfc),
+    backup: |bytes| delimited::normalise_backup(table_text(bytes)?),
+    keys: key_list::detect_layout,
 };
 
-/// Decodes a plain text file in any encoding. Returns an empty string for binary files.
-pub fn plain_text(bytes: &[u8]) -> String {
-    let label = match encoding::detect_encoding(bytes, ImportOptions::default()) {
-        // A wrong character in a name is better than no text at all.
-        Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.candidates[0].1.encoding,
-        label => label.ok(),
-    };
-    label.map(|label| encoding::decode_as(bytes, label)).unwrap_or_default()
+const NO_WORKBOOK_READER: &str = "The part of the program that reads workbooks did not arrive. Are you online? Then \
+                                  reload the page, and open the file again.";
+
+/// Decodes a file, or only its first Markdown code block if it has one.
+fn table_text(bytes: &[u8]) -> Result<String, ImportBlocked> {
+    let text = plain_text(bytes)?;
+    Ok(encoding::code_block(&text).unwrap_or(text))
 }
 
 /// Returns the first non-empty sheet.
@@ -156,13 +148,15 @@ fn first_sheet(text: String) -> String {
     tables.find(|table| !table.trim().is_empty()).unwrap_or_default().to_owned()
 }
 
-async fn convert_workbook(file: Blob, select_sheets: fn(String) -> String) -> Blob {
+async fn convert_workbook(file: Blob, select_sheets: fn(String) -> String) -> Result<Blob, ImportBlocked> {
     if browser::read_slice(&file, 0, encoding::ZIP_MAGIC.len()).await.as_deref() != Some(encoding::ZIP_MAGIC) {
-        return file;
+        return Ok(file);
     }
-    // If the script fails, pass the file on: the decoder will report the error.
+
     let text = browser::convert_with_script("faultline-workbook", &file).await;
-    text.and_then(|text| browser::text_blob(&select_sheets(text))).unwrap_or(file)
+    let text = text.map_err(|_| ImportBlocked::Invalid(NO_WORKBOOK_READER))?;
+    // An archive that is no workbook passes through, and the decoder says what to do with it.
+    Ok(text.and_then(|text| browser::text_blob(&select_sheets(text))).unwrap_or(file))
 }
 
 /// Lazy-loads the import chunk.

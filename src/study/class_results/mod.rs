@@ -23,6 +23,7 @@ use self::reader::{read_reports, with_author};
 pub use self::submission::{Correction, ReportedAnswer, Submission};
 pub use self::table::{ClassResults, Column, Mistake};
 use crate::platform::file_import::mail::MailText;
+use crate::platform::file_import::{DecodeError, plain_text};
 
 /// A file or the pasted text, decoded.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -35,20 +36,39 @@ pub struct Source {
 
 impl Source {
     /// Creates the source for a file that is not an email.
+    pub fn from_bytes(file: &str, bytes: &[u8]) -> Source {
+        Source { file: file.to_owned(), texts: vec![MailText { sender: String::new(), text: plain_text(bytes) }] }
+    }
+
+    #[cfg(test)]
     pub fn from_text(file: &str, text: String) -> Source {
-        Source { file: file.to_owned(), texts: vec![MailText { sender: String::new(), text }] }
+        Source::from_bytes(file, text.as_bytes())
     }
 
     /// Extracts all reports. The only report in a text takes the name of the sender or the file, if it has none.
     fn reports(&self) -> Vec<Submission> {
         let mut all = Vec::new();
         for MailText { sender, text } in &self.texts {
+            let Ok(text) = text else { continue };
             let reports = read_reports(text);
             let title = reports.first().map(|report| report.title.clone()).unwrap_or_default();
             let author = if sender.is_empty() { name_in_file_name(&self.file, &title) } else { sender };
             all.extend(with_author(reports, author));
         }
         all
+    }
+
+    /// Returns a note for each text that was left out because of its encoding.
+    fn encoding_notes(&self) -> Vec<String> {
+        let file = if self.file.is_empty() { "the pasted text" } else { &self.file };
+        let note = |MailText { sender, .. }: &MailText| match sender.as_str() {
+            "" => format!("Nothing was read from {file}. {}", DecodeError::NotUtf8.message()),
+            _ => format!(
+                "A text from {sender} in {file} was left out, because it is not in UTF-8. Copy it from your mail \
+                 program, and paste it here."
+            ),
+        };
+        self.texts.iter().filter(|it| it.text == Err(DecodeError::NotUtf8)).map(note).collect()
     }
 
     /// Says how to get at the reports in a file in which none was found.
@@ -59,7 +79,7 @@ impl Source {
             "zip" | "7z" | "rar" | "tar" | "gz" | "tgz" => {
                 format!("{file} is an archive. Unpack it, and open the files that are in it.")
             }
-            "xlsx" | "xls" | "ods" => format!("{file} is a workbook. Save it as CSV, and open that file."),
+            "xlsx" | "xls" | "ods" => format!("{file} is a workbook. Save it as “CSV UTF-8”, and open that file."),
             _ => {
                 format!("No report was found in {file}. Save it as an .eml, CSV, HTML or text file, or paste its text.")
             }
@@ -79,9 +99,11 @@ impl Inbox {
         let mut inbox = Inbox::default();
         for source in sources {
             let reports = source.reports();
-            if reports.is_empty() && !source.file.is_empty() {
+            let encoding_notes = source.encoding_notes();
+            if reports.is_empty() && encoding_notes.is_empty() && !source.file.is_empty() {
                 inbox.notes.push(source.advice());
             }
+            inbox.notes.extend(encoding_notes);
             for report in reports {
                 inbox.submissions.extend(checks::whole(report, &mut inbox.notes));
             }

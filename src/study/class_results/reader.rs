@@ -6,7 +6,7 @@
 use super::names::find_name_columns;
 use super::submission::{ReportedAnswer, Submission};
 use crate::content::Evidence;
-use crate::platform::file_import::delimited::{BOM, Rows, SEPARATORS};
+use crate::platform::file_import::delimited::{BOM, Precedence, Rows, find_separator};
 use crate::platform::query::QueryParams;
 use crate::study::exam::ExamConfig;
 use crate::study::exam::report::{ID_PREFIX, NAME_PREFIX, TITLE_PREFIX};
@@ -22,8 +22,9 @@ const RUN: &str = "run: ";
 /// Extracts all reports from a text or a table. One without a name takes that of its row.
 pub fn read_reports(text: &str) -> Vec<Submission> {
     let in_lines = parse_reports(text);
-    let mut tables = SEPARATORS.into_iter().map(|separator| reports_in_cells(text, separator));
-    let in_cells = tables.find(|reports| reports.len() >= in_lines.len());
+    let in_cells = find_separator(Precedence::CommaFirst, |separator| {
+        Some(reports_in_cells(text, separator)).filter(|reports| reports.len() >= in_lines.len())
+    });
     in_cells.unwrap_or(in_lines)
 }
 

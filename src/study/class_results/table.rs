@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::submission::{Correction, ReportedAnswer, Submission};
-use crate::platform::file_import::delimited::{BOM, format_row};
+use crate::platform::file_import::delimited::write_spreadsheet;
 
 /// A mistake counts as common if at least one in this many students made it.
 const COMMON_MISTAKE_ONE_IN: usize = 5;
@@ -116,15 +116,15 @@ impl ClassResults {
     pub fn csv(&self) -> String {
         let mut header = ["Name", "Right", "Questions", "Time"].map(str::to_owned).to_vec();
         header.extend(self.columns.iter().map(|column| format!("Question {}", column.label)));
-        let mut text = String::from(BOM) + &format_row(header);
+        let mut rows = vec![header];
 
         for (student, submission) in self.submissions.iter().enumerate() {
             let Submission { name, n_right, n, time, .. } = submission;
             let mut row = vec![name.clone(), n_right.to_string(), n.to_string(), time.clone()];
             row.extend(self.columns.iter().map(|column| csv_mark(column.answers[student].as_ref()).to_owned()));
-            text += &format_row(row);
+            rows.push(row);
         }
-        text
+        write_spreadsheet(rows)
     }
 }
 

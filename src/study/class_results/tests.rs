@@ -4,7 +4,6 @@ use super::*;
 use crate::content;
 use crate::platform::file_import::delimited::BOM;
 use crate::platform::file_import::mail::{is_mail, needs_reader, read_mail};
-use crate::platform::file_import::plain_text;
 use crate::study::exam::test_support::{pose, question_set, report_text, right_response};
 use crate::study::exam::{Askable, ExamTask, Item};
 use crate::study::question::{QuestionKind, Response};
@@ -141,7 +140,7 @@ fn unusual_spaces_and_line_wrapping_change_nothing() {
         PLAIN.replace("holds 100.", "holds\n100."),
         format!("```\nHello\n```\n```\n{PLAIN}```\n"),
     ] {
-        assert_eq!(read_one(&plain_text(text.as_bytes())), read_one(PLAIN), "{text}");
+        assert_eq!(read_one(&text), read_one(PLAIN), "{text}");
     }
 }
 
@@ -177,7 +176,7 @@ fn an_exam_is_named_by_its_topics() {
 
 /// Returns the names in a text, which must give one class and no notes.
 fn names(text: &str) -> Vec<String> {
-    let (classes, notes) = read_one(&plain_text(text.as_bytes()));
+    let (classes, notes) = read_one(text);
     assert_eq!((classes.len(), notes), (1, Vec::new()), "{text}");
     classes[0].submissions.iter().map(|submission| submission.name.clone()).collect()
 }
@@ -230,7 +229,7 @@ fn a_text_submission_from_moodle_counts() {
     let utf16: Vec<u8> = format!("{BOM}{html}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     for bytes in [html.as_bytes(), html.split_once("<body>").unwrap().1.as_bytes(), &utf16] {
         assert!(needs_reader(bytes));
-        assert_eq!(names(&read_mail(bytes)[0].text), ["Ana"]);
+        assert_eq!(names(read_mail(bytes)[0].text.as_ref().unwrap()), ["Ana"]);
     }
     assert!(!needs_reader(b"<ana> Name: Ana"));
 }
@@ -385,8 +384,21 @@ fn names_and_titles_are_found_as_people_give_them() {
 }
 
 #[test]
+fn a_report_in_a_legacy_encoding_is_refused_with_the_fix() {
+    let latin1 = [b"Name: Zo\xeb\n", report("", [Some(0), None]).as_bytes()].concat();
+    let mail = [b"From: zoe@example.org\nContent-Type: text/plain\n\n", &latin1[..]].concat();
+    let sources =
+        [Source::from_bytes("zoe.txt", &latin1), Source { file: "zoe.eml".to_owned(), texts: read_mail(&mail) }];
+
+    let (classes, notes) = parse_results(&sources);
+    assert_eq!((classes, notes.len()), (Vec::new(), 2));
+    assert!(notes[0].contains("zoe.txt") && notes[0].contains("“CSV UTF-8”"), "{notes:?}");
+    assert!(notes[1].starts_with("A text from zoe@example.org in zoe.eml was left out"), "{notes:?}");
+}
+
+#[test]
 fn an_archive_gets_the_advice_to_unpack_it() {
-    let (_, notes) = parse_results(&[Source::from_text("Submissions.ZIP", plain_text(b"PK\x03\x04\0\0"))]);
+    let (_, notes) = parse_results(&[Source::from_bytes("Submissions.ZIP", b"PK\x03\x04\0\0")]);
     assert_eq!(notes, ["Submissions.ZIP is an archive. Unpack it, and open the files that are in it."]);
 }
 

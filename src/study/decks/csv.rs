@@ -33,7 +33,7 @@ pub fn parse_stored(text: &str) -> ParsedDeck {
 
 /// Returns whether a table starts as those that Faultline saves do.
 pub fn is_saved_deck(text: &str) -> bool {
-    text.trim_start_matches(BOM).starts_with("id,")
+    text.starts_with("id,")
 }
 
 /// Returns a row's position and its card fields, passing each cell through `decode`.
@@ -147,6 +147,8 @@ const DISTRACTOR_FIELDS: [&str; 3] = ["wrong #", "why wrong #", "belief #"];
 /// The index in [`FIELD_NAMES`] of the first of [`DISTRACTOR_FIELDS`].
 const DISTRACTOR_GROUP: usize = 4;
 
+/// Formats a line. A sent deck's id is a hash of these lines, so their quoting must not change. The `csv` crate cannot
+/// be set to quote the same cells.
 fn line(cells: impl Iterator<Item = String>) -> String {
     let mut line = String::new();
     for (at, text) in cells.enumerate() {

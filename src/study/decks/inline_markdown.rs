@@ -4,6 +4,8 @@
 //! *emphasis*  **strong**  `code`  [text](https://example.org/)  \*
 //! ```
 //!
+//! Code may also stand between two fences of three backticks.
+//!
 //! Parsing never fails: anything unrecognised is literal text, HTML in particular. So are asterisks inside words, paths
 //! and products, and backslashes that do not escape a markup character. URLs are shown as text rather than links,
 //! because their targets have not been vetted.
@@ -12,6 +14,7 @@ use crate::content::Inline;
 
 /// Maximum nesting depth of emphasis.
 const DEPTH_MAX: usize = 4;
+const FENCE: &str = "```";
 
 /// Parses inline Markdown.
 pub fn parse(text: &str) -> Vec<Inline> {
@@ -66,8 +69,20 @@ fn escape_sequence(rest: &str) -> Parsed {
 }
 
 fn code(rest: &str) -> Parsed {
+    if let Some(fenced) = rest.strip_prefix(FENCE) {
+        return fenced_code(fenced).or_else(|| Some((Inline::Text(FENCE.to_owned()), FENCE.len())));
+    }
     let length = rest[1..].find('`').filter(|length| *length > 0)?;
     Some((Inline::Code(rest[1..=length].to_owned()), length + 2))
+}
+
+/// Parses what follows an opening fence. A word on the fence's own line names the language.
+fn fenced_code(fenced: &str) -> Parsed {
+    let (block, _) = fenced.split_once(FENCE)?;
+    let is_language = |line: &str| line.chars().all(|c| c.is_ascii_alphanumeric() || "+#".contains(c));
+    let below = block.split_once('\n').filter(|(first, below)| is_language(first) && !below.is_empty());
+    let code = below.map_or(block, |(_, below)| below).trim_matches('\n');
+    (!code.is_empty()).then(|| (Inline::Code(code.to_owned()), block.len() + 2 * FENCE.len()))
 }
 
 fn emphasis(rest: &str, depth: usize) -> Parsed {
@@ -118,6 +133,7 @@ pub fn write(text: &[Inline]) -> String {
     use crate::content::Target;
     let part = |part: &Inline| match part {
         Inline::Text(text) => escape(text),
+        Inline::Code(code) if code.contains('`') => format!("{FENCE}\n{code}\n{FENCE}"),
         Inline::Code(code) => format!("`{code}`"),
         Inline::Emphasis(parts) => format!("*{}*", write(parts)),
         Inline::Strong(parts) => format!("**{}**", write(parts)),
@@ -166,6 +182,7 @@ mod tests {
             ("*a **b** c*", "⟨a ⟪b⟫ c⟩"),
             ("see [RFC 9110](https://example.org/9110)", "see RFC 9110 (https://example.org/9110)"),
             (r"2 \* 3 \` \\ \n", r"2 * 3 ` \ \n"),
+            ("Run:\n```sh\nls *\n`pwd`\n```\nor ```ls```, not ```", "Run:\n‹ls *\n`pwd`›\nor ‹ls›, not ```"),
             ("`r + w > n`, *n*", "‹r + w > n›, ⟨n⟩"),
         ] {
             assert_eq!(debug_tree(&parse(text)), expect, "{text}");

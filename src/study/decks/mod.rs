@@ -10,7 +10,7 @@
 //! replaces the deck but keeps its cards' review history.
 //!
 //! Decks are always stored as CSV, whatever format they came in. Every page that studies them then needs only one
-//! parser of a few kilobytes, and the TOML parser stays in the chunk of a single page.
+//! small parser, and those of TOML and HTML stay in the chunks of the teachers' pages.
 //!
 //! Not supported: images, templates with random numbers, and predictions, which only tests can check against the model.
 
@@ -99,18 +99,32 @@ pub struct ParsedDeck {
     pub n_errors: usize,
     /// Messages about content that was deliberately skipped.
     pub notes: Vec<String>,
+    /// Whether the file has more than [`N_CARDS_MAX`] cards, so that the rest of it is left out.
+    is_cut_off: bool,
 }
 
 impl ParsedDeck {
     /// Adds a card or records its error. `position` is where the card starts.
     fn push_card(&mut self, card: Result<CardDraft, ImportError>, position: Position) {
+        if self.cards.len() == N_CARDS_MAX {
+            return self.cut_off(position);
+        }
         match card.and_then(|card| self.admit(card, position)) {
             Ok(card) => self.cards.push(card),
             Err(error) => self.push_error(error),
         }
     }
 
-    /// Returns the card under an id that no other has, if the deck has room for it.
+    /// Reports the first card for which there is no room, however many errors are listed already.
+    fn cut_off(&mut self, position: Position) {
+        if !std::mem::replace(&mut self.is_cut_off, true) {
+            let message = format!("a deck has at most {N_CARDS_MAX} cards; put this one and all below it into another");
+            self.errors.push(ImportError { position, message });
+            self.n_errors += 1;
+        }
+    }
+
+    /// Returns the card under an id that no other has.
     fn admit(&self, mut card: CardDraft, position: Position) -> Result<CardDraft, ImportError> {
         let is_taken = |id: &str| self.cards.iter().any(|known| known.id == id);
 
@@ -122,10 +136,6 @@ impl ParsedDeck {
 
         if is_taken(&card.id) {
             let message = format!("a card above has the same id, `{}`; give this one another, or remove it", card.id);
-            return Err(ImportError { position, message });
-        }
-        if self.cards.len() == N_CARDS_MAX {
-            let message = format!("a deck has at most {N_CARDS_MAX} cards; put the others into another");
             return Err(ImportError { position, message });
         }
         Ok(card)

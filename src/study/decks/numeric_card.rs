@@ -11,7 +11,8 @@ use crate::study::practice::{FIXED_VALUE, Value, answer};
 const DEFAULT_TOLERANCE_PPM: u32 = 10_000;
 const TOLERANCE_RANGE_PPM: std::ops::RangeInclusive<u32> = 100..=500_000;
 
-/// Maps a unit such as `%`, `min` or `hours` to its canonical name, and appends it to the answer if missing.
+/// Maps a unit such as `%`, `min` or `hours` to its canonical name, and appends it to the answer and to a
+/// duration's tolerance if they lack it.
 pub fn normalise_unit(fields: &mut [Field]) {
     let at = |name| fields.iter().position(|field| field.name == name);
     let (Some(answer), Some(unit)) = (at("answer"), at("unit")) else { return };
@@ -21,10 +22,16 @@ pub fn normalise_unit(fields: &mut [Field]) {
     let is_known = Unit::ALL.iter().any(|(known, _)| *known == name);
     let parses = |(_, unit): &&(&str, Unit)| answer::parse(&with_unit, *unit).is_ok();
     let known = [("percent", Unit::Percent), ("duration", Unit::Duration)];
-    if let (false, Some((name, _))) = (is_known, known.iter().find(parses)) {
-        fields[answer].text = with_unit;
-        fields[unit].text = (*name).to_owned();
+    let (false, Some((canonical, kind))) = (is_known, known.iter().find(parses)) else { return };
+
+    if let (Some(tolerance), Unit::Duration) = (at("tolerance"), kind)
+        && answer::parse(&fields[tolerance].text, Unit::Duration).is_err()
+        && answer::parse(&fields[tolerance].text, Unit::Count).is_ok()
+    {
+        fields[tolerance].text += &format!(" {name}");
     }
+    fields[answer].text = with_unit;
+    fields[unit].text = (*canonical).to_owned();
 }
 
 /// Builds a numeric question from the answer as displayed, its unit and its tolerance.

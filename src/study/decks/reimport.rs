@@ -1,51 +1,46 @@
 //! Matches the cards of a deck to an earlier version where nobody can be asked, as for a received link.
 //!
-//! A card without an explicit id gets one from the hash of its question. If the question changes slightly and the
-//! answers stay the same, the card is treated as the same one and keeps its old id. Released links and course files get
-//! their ids by these rules, so they stay as they are. The page that imports decks uses [`super::matching`].
+//! A card without an explicit id gets one from the hash of its question, so a reworded card has another. It takes over
+//! its old id if [`super::matching`] is sure that it is the same card. In doubt, it is a new card.
 
 use super::UserDeck;
-use super::card_draft::{CardDraft, generated_id, one_line};
+use super::card_draft::{CardDraft, one_line};
+use super::matching::DeckMatching;
 
-/// Gives cards with generated ids the id of the most similar card in the deck being replaced.
+/// Gives cards with generated ids the ids that they have in the deck being replaced.
 pub fn reuse_ids(deck: &mut UserDeck, existing: &UserDeck) {
-    let mut unmatched: Vec<&CardDraft> = existing.cards.iter().filter(|card| !has(deck, &card.id)).collect();
-    let has_explicit_id =
-        |card: &CardDraft| card.id != generated_id(&card.prompt) && card.id != generated_id(&card.all_text());
-    for card in deck.cards.iter_mut().filter(|card| !has(existing, &card.id) && !has_explicit_id(card)) {
-        let closest = unmatched.iter().enumerate().filter_map(|(at, old)| Some((similarity(old, card)?, at))).max();
-        if let Some((_, at)) = closest {
-            card.id.clone_from(&unmatched.swap_remove(at).id);
+    let matching = DeckMatching::new(existing, deck);
+    for (index, found) in matching.matches().iter().enumerate() {
+        let Some(old) = found.continued().map(|old| &existing.cards[old]) else { continue };
+        let card = &deck.cards[index];
+        if card.has_generated_id() && !has(existing, &card.id) && !has(deck, &old.id) {
+            deck.cards[index].id.clone_from(&old.id);
         }
     }
 }
 
-/// Returns whether `deck` has more than half of the cards of `earlier`, even if they are slightly reworded.
+/// Returns whether `deck` looks like a later version of `earlier`, because it has more than half of its cards, even if
+/// they are reworded. That decides which deck is updated, and not which cards keep their progress.
 pub fn has_most_cards_of(deck: &UserDeck, earlier: &UserDeck) -> bool {
-    let is_kept = |old: &&CardDraft| {
-        let mut related = deck.cards.iter().filter(|card| card.prompt == old.prompt || card.answer == old.answer);
-        related.any(|card| similarity(old, card).is_some())
-    };
+    let is_kept = |old: &&CardDraft| deck.cards.iter().any(|card| card.prompt == old.prompt || resembles(old, card));
     2 * earlier.cards.iter().filter(is_kept).count() > earlier.cards.len()
+}
+
+/// Returns whether two cards have the same answer, and their questions share half of their text at the two ends.
+fn resembles(old: &CardDraft, new: &CardDraft) -> bool {
+    if old.answer != new.answer || old.kind != new.kind {
+        return false;
+    }
+
+    let [before, after] = [old, new].map(|card| one_line(&card.prompt).to_lowercase().chars().collect::<Vec<char>>());
+    let is_same = |(one, other): &(&char, &char)| one == other;
+    let n_start = before.iter().zip(&after).take_while(is_same).count();
+    let n_end = before[n_start..].iter().rev().zip(after[n_start..].iter().rev()).take_while(is_same).count();
+    2 * (n_start + n_end) >= before.len().max(after.len())
 }
 
 fn has(deck: &UserDeck, id: &str) -> bool {
     deck.cards.iter().any(|card| card.id == id)
-}
-
-/// Scores two cards by their questions' common prefix and suffix, in thousandths. Returns `None` if they are different
-/// cards.
-fn similarity(old: &CardDraft, new: &CardDraft) -> Option<usize> {
-    let [before, after] = [old, new].map(|card| one_line(&card.prompt).to_lowercase().chars().collect::<Vec<char>>());
-    if before == after {
-        return Some(1000);
-    }
-    let is_same = |(one, other): &(&char, &char)| one == other;
-    let n_start = before.iter().zip(&after).take_while(is_same).count();
-    let rest = [&before[n_start..], &after[n_start..]];
-    let n_end = rest[0].iter().rev().zip(rest[1].iter().rev()).take_while(is_same).count();
-    let share = (n_start + n_end) * 1000 / before.len().max(after.len()).max(1);
-    (share >= 500 && (&old.answer, &old.kind) == (&new.answer, &new.kind)).then_some(share)
 }
 
 #[cfg(test)]
@@ -79,10 +74,16 @@ mod tests {
         );
         check(
             before,
-            "question,answer,wrong 1\nIs it quite safe?,Yes,No\nWhat does a lease do?,It ends,It stays\n",
+            "question,answer,wrong 1\nIs it actually safe?,Yes,No\nWhat does a lease do?,It ends,It stays\n",
             "1 0",
         );
         check(before, "question,answer,wrong 1\nWhat does a lock do?,It stays,It ends\nWhy?,Yes,No\n", "new new");
+    }
+
+    #[test]
+    fn another_question_with_the_same_answer_is_a_new_card() {
+        check("question,answer\nIs Raft safe?,Yes\n", "question,answer\nIs Raft fast?,Yes\n", "new");
+        check("question,answer\nCan a read be stale?,Yes\n", "question,answer\nCan a read be lost?,Yes\n", "new");
     }
 
     #[test]

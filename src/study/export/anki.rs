@@ -12,18 +12,20 @@
 //! The first column is the note's GUID. If Anki already has that note, importing updates it and keeps its schedule. The
 //! note type is *Basic*. Anki looks it up by that exact name, so in other languages the user has to choose it.
 
+use csv::Terminator;
+
 use super::{COLLECTION, Choice, Export, choices, html, steps};
 use crate::content::{Card, Inline, Topic};
-use crate::platform::file_import::delimited::quote_cell;
+use crate::platform::file_import::delimited::write_rows;
 
 const HEADER: &str = "#separator:tab\n#html:true\n#notetype:Basic\n#guid column:1\n#deck column:2\n#tags column:5\n";
 
 pub fn write(export: &Export) -> String {
     let notes = export.cards.iter().map(|(topic, card)| note(export, topic, card));
-    HEADER.to_owned() + &notes.collect::<String>()
+    HEADER.to_owned() + &write_rows(notes, b'\t', Terminator::Any(b'\n'))
 }
 
-fn note(export: &Export, topic: &'static Topic, card: &'static Card) -> String {
+fn note(export: &Export, topic: &'static Topic, card: &'static Card) -> Vec<String> {
     let choices = choices(card);
     let list = |items: String| if choices.is_empty() { String::new() } else { format!("<ol type=\"A\">{items}</ol>") };
     let options =
@@ -37,8 +39,7 @@ fn note(export: &Export, topic: &'static Topic, card: &'static Card) -> String {
     let back =
         format!("<p>{}</p>{}{feedback_list}", html::html(&card.answer, &export.root), export.explanation_html(card));
     let tags = format!("faultline {}", topic.id);
-    let columns = [format!("faultline-{}", card.id), format!("{COLLECTION}::{}", topic.title), front, back, tags];
-    columns.map(|column| quote_cell(&column)).join("\t") + "\n"
+    vec![format!("faultline-{}", card.id), format!("{COLLECTION}::{}", topic.title), front, back, tags]
 }
 
 /// Marks a choice as correct, or gives its feedback.

@@ -4,7 +4,7 @@
 
 use super::{Export, choices};
 use crate::content::{Card, CardKind, Inline, Topic, plain};
-use crate::platform::file_import::delimited::{BOM, format_row};
+use crate::platform::file_import::delimited::write_spreadsheet;
 
 /// The fixed columns. Pairs of distractor and feedback follow, then the steps in their correct order.
 pub const COLUMNS: [&str; 5] = ["id", "topic", "question", "answer", "why"];
@@ -21,7 +21,7 @@ pub fn write(export: &Export) -> String {
         header.push("answer position".to_owned());
     }
     let rows = export.cards.iter().map(|(topic, card)| row(topic, card, n_wrong, n_steps));
-    std::iter::once(header).chain(rows).fold(String::from(BOM), |text, row| text + &format_row(row))
+    write_spreadsheet(std::iter::once(header).chain(rows))
 }
 
 fn row(topic: &'static Topic, card: &'static Card, n_wrong: usize, n_steps: usize) -> Vec<String> {

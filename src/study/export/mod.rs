@@ -316,9 +316,5 @@ mod tests {
     #[test]
     fn special_characters_are_escaped() {
         assert_eq!(html::escape("a < b & \"c\" > d"), "a &lt; b &amp; &quot;c&quot; &gt; d");
-        let table = [("plain", "plain"), ("a,b", "\"a,b\""), ("say \"x\"", "\"say \"\"x\"\"\""), ("#1", "\"#1\"")];
-        for (text, expect) in table {
-            assert_eq!(crate::platform::file_import::delimited::quote_cell(text), expect);
-        }
     }
 }

@@ -41,7 +41,6 @@ fn parse_toml<T: DeserializeOwned>(text: &str, noun: &str, newest: u32) -> Resul
     struct Header {
         format: Option<u32>,
     }
-    let text = text.trim_start_matches('\u{feff}');
     let describe = |error: toml::de::Error| {
         let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
         let problem = truncate(error.message().split(", expected one of").next().unwrap_or_default());

@@ -170,6 +170,37 @@ test("workbooks and the templates are imported", async ({ page }) => {
   });
 });
 
+test("a superscript in a workbook stays one", async ({ page }) => {
+  await open(page, "deck/");
+  await page.getByLabel("Open a file").setInputFiles(fileURLToPath(new URL("../../samples/superscript.xlsx", import.meta.url)));
+  await expect(page.getByText("“superscript” opened: 1 card.")).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem("faultline.decks"))).toContain("ring?,2³²\n");
+});
+
+test("a file in a legacy encoding is refused with the fix", async ({ page }) => {
+  await open(page, "deck/");
+  await give(page, "de.csv", Buffer.from("question,answer\nVerfügbar?,Ja\n", "latin1"));
+  await expect(page.getByText(/^de\.csv was not opened\..*“CSV UTF-8”/)).toBeVisible();
+});
+
+test("a card with a problem keeps its old version when its deck is replaced", async ({ page }) => {
+  await open(page, "deck/");
+  await give(page, "quiz.csv", "question,answer\nWho leads?,Ana\nWhy?,Because\n");
+  await expect(page.getByText("“quiz” opened: 2 cards.")).toBeVisible();
+  await give(page, "quiz.csv", "question,answer\nWho leads?,Ben\nWhy?,\n");
+  await page.getByRole("button", { name: "Replace it" }).click();
+  await expect(page.getByText("2 cards keep their progress, 0 are new and 0 are removed.")).toBeVisible();
+  await expect.poll(() => page.evaluate(() => localStorage.getItem("faultline.decks"))).toMatch(/,Ben\n.*,Because\n/);
+});
+
+test("a workbook whose reader does not arrive is not blamed", async ({ page, complaints }) => {
+  complaints.allow(/workbook-|ERR_FAILED/);
+  await open(page, "deck/");
+  await page.route("**/workbook-*.js", (route) => route.abort());
+  await page.getByLabel("Open a file").setInputFiles(saved("quiz.xlsx"));
+  await expect(page.getByText("The part of the program that reads workbooks did not arrive.")).toBeVisible();
+});
+
 /** The fields of a card in the editor. */
 function cardFields(page, name) {
   const card = page.getByRole("group", { name, exact: true });

@@ -26,7 +26,7 @@ test("the page for teachers links to the notices of the fonts, scripts and crate
   const text = await (await request.get(await licenceLink(page).getAttribute("href"))).text();
   expect(text).toMatch(/^MIT License/);
   for (const name of ["literata", "fflate", "fsrs"]) expect(text).toContain(`\n--- ${name}\n`);
-  for (const name of ["yew", "winnow", "encoding_rs"]) expect(text).toMatch(new RegExp(`^${name} [\\d.]+: .*MIT`, "m"));
+  for (const name of ["yew", "winnow", "html5gum"]) expect(text).toMatch(new RegExp(`^${name} [\\d.]+: .*MIT`, "m"));
 });
 
 test("the single file offers the same notices as a download", async ({ page }) => {

@@ -91,11 +91,9 @@ mod tests {
                 assert!(text.contains(&format!("\n{name_and_version}: ")), "{name_and_version} is not listed");
             }
         }
-        // These two have BSD licences, which require their text to accompany a binary.
-        for name in ["fsrs", "encoding_rs"] {
-            let is_bsd_text = |section: &str| section.starts_with(name) && section.contains("in binary form");
-            assert!(text.split("\n\n--- ").any(is_bsd_text), "{name} has no licence text");
-        }
+        // A BSD licence requires its text to accompany a binary.
+        let is_bsd_text = |section: &str| section.starts_with("fsrs") && section.contains("in binary form");
+        assert!(text.split("\n\n--- ").any(is_bsd_text), "fsrs has no licence text");
         assert!(text.contains("Fabrice Bellard"), "QuickJS has no notice");
         assert!(!text.contains("\nproptest "), "test dependencies are not shipped");
     }

@@ -29,7 +29,7 @@ use std::fmt;
 
 use super::hash;
 use super::keys::{BYTES_MAX, KEY_BYTES_MAX, Keys};
-use crate::csv::{BadQuote, Cells, CsvDialect, CsvState, unquote};
+use crate::csv::{BadQuote, CellReader, CsvDialect, Precedence, find_separator};
 pub use crate::deprecated::in_placement_key_import::*;
 
 /// Maximum number of imported keys.
@@ -169,7 +169,7 @@ pub struct Reader {
     row_line: u32,
     /// Current line number.
     line: u32,
-    state: CsvState,
+    cells: CellReader,
     /// Whether the last byte was a line-ending CR, so that a following LF is part of the same line ending.
     is_after_cr: bool,
     /// Whether the rest of the line is being skipped.
@@ -191,7 +191,7 @@ impl Reader {
             row: Vec::new(),
             row_line: 1,
             line: 1,
-            state: CsvState::Start,
+            cells: cell_reader(b','),
             is_after_cr: false,
             is_skipping: false,
             n_bytes: 0,
@@ -210,6 +210,7 @@ impl Reader {
 
     fn set_layout(&mut self, layout: Layout) {
         self.layout = Some(layout);
+        self.cells = cell_reader(layout.comma);
         self.imported.format = Some(layout.format);
         let [reads, writes, bytes] = layout.numbers.map(|column| column.map(|_| Vec::new()));
         self.imported.reads = reads;
@@ -227,7 +228,6 @@ impl Reader {
                 self.n_bytes += n_plain;
                 self.row.extend_from_slice(plain);
                 self.is_after_cr = false;
-                self.state = CsvState::Plain;
                 rest = after;
                 continue;
             }
@@ -246,20 +246,16 @@ impl Reader {
 
     /// Returns the number of leading bytes without special meaning, which the fast path copies in bulk.
     fn n_plain(&self, bytes: &[u8]) -> usize {
-        let Some(layout) = self.layout else { return 0 };
-        if self.state == CsvState::Quoted || self.is_skipping {
+        if self.layout.is_none() || self.is_skipping {
             return 0;
         }
         let n_max = (ROW_BYTES_MAX - self.row.len()).min(BYTES_MAX.saturating_sub(self.n_bytes)).min(bytes.len());
-        let is_lines = layout.format == Format::Lines;
-        let has_meaning = |byte: u8| matches!(byte, b'"' | b'\\') || byte == layout.comma;
-        let is_plain = |byte: u8| !matches!(byte, b'\n' | b'\r') && (is_lines || !has_meaning(byte));
-        bytes[..n_max].iter().position(|&byte| !is_plain(byte)).unwrap_or(n_max)
+        bytes[..n_max].iter().position(|byte| matches!(byte, b'\n' | b'\r')).unwrap_or(n_max)
     }
 
     /// Ends the input and returns the result.
     pub fn finish(mut self) -> ImportedKeys {
-        if self.state == CsvState::Quoted {
+        if self.is_in_quotes() {
             self.recover();
         }
         self.end_row();
@@ -271,7 +267,7 @@ impl Reader {
         if std::mem::take(&mut self.is_after_cr) && byte == b'\n' {
             return;
         }
-        if is_line_end && self.state != CsvState::Quoted {
+        if is_line_end && !self.is_in_quotes() {
             self.is_after_cr = byte == b'\r';
             self.line += 1;
             return self.end_row();
@@ -286,19 +282,15 @@ impl Reader {
         let is_lf_of_crlf = byte == b'\n' && self.row.last() == Some(&b'\r');
         self.line += u32::from(is_line_end && !is_lf_of_crlf);
         self.row.push(byte);
-        self.state = self.next_state(self.state, byte);
+        // A list in a link may start with the byte order mark of the file that it came from.
         if self.n_bytes == 3 && self.row == b"\xef\xbb\xbf" {
             self.row.clear();
-            self.state = CsvState::Start;
         }
     }
 
-    fn next_state(&self, state: CsvState, byte: u8) -> CsvState {
-        match self.layout {
-            Some(Layout { format: Format::Lines, .. }) => CsvState::Plain,
-            Some(layout) => state.after(byte, layout.dialect()),
-            None => state.after(byte, dialect(b',')),
-        }
+    fn is_in_quotes(&mut self) -> bool {
+        let is_lines = self.layout.is_some_and(|layout| layout.format == Format::Lines);
+        !is_lines && self.row.contains(&b'"') && self.cells.is_open(&self.row)
     }
 
     fn end_row(&mut self) {
@@ -308,7 +300,6 @@ impl Reader {
             row.clear();
             self.row = row;
         }
-        self.state = CsvState::Start;
         self.row_line = self.line;
     }
 
@@ -327,12 +318,10 @@ impl Reader {
         }
         self.is_after_cr = text.last() == Some(&b'\r');
         self.row.extend_from_slice(&text[start..]);
-        self.state = self.row.iter().fold(CsvState::Start, |state, &byte| self.next_state(state, byte));
         if self.row.len() == ROW_BYTES_MAX {
             let row = std::mem::take(&mut self.row);
             self.record_error(self.row_line, &row, RowError::LongRow);
             self.is_skipping = true;
-            self.state = CsvState::Start;
         }
     }
 
@@ -389,19 +378,18 @@ impl Reader {
         let mut numbers = [0; 3];
         let mut found = 0;
         let mut first_error = None;
-        for field in Cells::new(row, layout.dialect()) {
-            let field = field?;
+        self.cells.read_row(row, |field| {
             if found == layout.key {
-                unquote(field, layout.dialect(), &mut self.key);
+                self.key.extend_from_slice(field);
             }
             if let Some(column_index) = layout.numbers.iter().position(|&column| column == Some(found)) {
                 match parse_number_field(field, layout, column_index) {
                     Ok(number) => numbers[column_index] = number,
-                    Err(error) => first_error = first_error.or(Some(error)),
+                    Err(error) => first_error = first_error.take().or(Some(error)),
                 }
             }
             found += 1;
-        }
+        })?;
 
         if found != layout.n_fields {
             return Err(RowError::Fields { expected: layout.n_fields, found });
@@ -484,10 +472,10 @@ impl KeyIndex {
     }
 }
 
-/// Returns the CSV dialect. A space before a quote is part of the key, because existing URLs contain lists that rely on
-/// that.
-fn dialect(separator: u8) -> CsvDialect {
-    CsvDialect { separator, is_spaced: false }
+/// Returns the parser of fields. A space before a quote is part of the key, because existing URLs contain lists that
+/// rely on that.
+fn cell_reader(separator: u8) -> CellReader {
+    CellReader::new(CsvDialect { separator, is_spaced: false })
 }
 
 /// Names of the optional numeric columns.
@@ -514,22 +502,16 @@ impl Layout {
     /// Each line is a key.
     pub const LINES: Layout = Layout { format: Format::Lines, comma: b',', n_fields: 1, key: 0, numbers: [None; 3] };
 
-    fn dialect(self) -> CsvDialect {
-        dialect(self.comma)
-    }
-
     /// Detects the layout from the first row.
     pub fn detect(first: &[u8]) -> Layout {
-        b",;\t".iter().find_map(|&separator| Layout::detect_table(first, separator)).unwrap_or(Layout::LINES)
+        // A line with pipes is a key, such as `user|42`.
+        let table = |separator| if separator == '|' { None } else { Layout::detect_table(first, separator as u8) };
+        find_separator(Precedence::CommaFirst, table).unwrap_or(Layout::LINES)
     }
 
     fn detect_table(first: &[u8], separator: u8) -> Option<Layout> {
         let mut names = Vec::new();
-        for field in Cells::new(first, dialect(separator)) {
-            let mut name = Vec::new();
-            unquote(field.ok()?, dialect(separator), &mut name);
-            names.push(name.trim_ascii().to_ascii_lowercase());
-        }
+        cell_reader(separator).read_row(first, |name| names.push(name.trim_ascii().to_ascii_lowercase())).ok()?;
         let n_fields = names.len();
         let column = |name: &str| names.iter().position(|field| field == name.as_bytes());
         let numbers = NUMBERS.map(column);
@@ -546,16 +528,9 @@ impl Layout {
     }
 }
 
-/// Parses a field, which may be quoted, of the column with this index in [`NUMBERS`].
-fn parse_number_field(field: &[u8], layout: Layout, column_index: usize) -> Result<u32, RowError> {
+/// Parses a field of the column with this index in [`NUMBERS`].
+fn parse_number_field(text: &[u8], layout: Layout, column_index: usize) -> Result<u32, RowError> {
     const QUOTED_CHARS_MAX: usize = 20;
-
-    // Most numbers have no quotes, and need no copy.
-    let mut unquoted = Vec::new();
-    if field.starts_with(b"\"") {
-        unquote(field, layout.dialect(), &mut unquoted);
-    }
-    let text = if unquoted.is_empty() { field } else { &unquoted };
 
     parse_number(text, layout.comma).ok_or_else(|| {
         let start = String::from_utf8_lossy(text).chars().take(QUOTED_CHARS_MAX).collect();

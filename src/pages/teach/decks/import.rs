@@ -19,8 +19,8 @@ use crate::ui::widgets::{hint, message, placeholder};
 
 /// Verb phrase for the message shown when a deck is replaced.
 const REPLACED: &str = "replaced, with what you know of its cards";
-const SKIPPED_CARDS: &str = "A card with a problem is skipped, so replacing the deck removes its old version. To keep \
-                             that card, fix the problem first.";
+const SKIPPED_CARDS: &str = "A card with a problem is skipped, so replacing the deck keeps the old cards that the file \
+                             lacks. To remove them, fix the problems first.";
 /// Selector of the message about the last import.
 const MESSAGE: &str = ".decks .message";
 
@@ -128,8 +128,8 @@ async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<P
         return Err(ImportBlocked::Invalid("It is too large for a deck. Put its cards into several files."));
     }
     let importers = file_import::load_importers().await?;
-    let bytes = file_import::read_bytes(&(importers.all_sheets)(source.blob.clone()).await).await?;
-    let text = (importers.text)(&bytes, options)?;
+    let bytes = file_import::read_bytes(&(importers.all_sheets)(source.blob.clone()).await?).await?;
+    let text = (importers.text)(&bytes)?;
     browser::yield_now().await;
     decks::parse(&source.file_name, &text, options)
 }
@@ -360,7 +360,8 @@ fn conflict_prompt(outcome: &ImportOutcome, decks: &DecksHandle, setter: &UseSta
         <div>
             { if outcome.n_errors > 0 { hint(SKIPPED_CARDS) } else { placeholder() } }
             <div>
-                <Replacement {key} old={Rc::new(old.clone())} new={conflict.imported.clone()} {on_replace} {on_keep_both} />
+                <Replacement {key} old={Rc::new(old.clone())} new={conflict.imported.clone()}
+                    is_incomplete={outcome.n_errors > 0} {on_replace} {on_keep_both} />
             </div>
         </div>
     }

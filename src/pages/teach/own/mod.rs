@@ -12,7 +12,8 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::story_editor::{self, EditorProps};
-use crate::platform::loader::fetch_text;
+use crate::platform::file_import::decode;
+use crate::platform::loader::fetch_bytes;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::truncate;
 use crate::platform::route::Route;
@@ -85,8 +86,10 @@ async fn read_all(root: &str, attachments: &[(&str, String)]) -> Result<Vec<Stri
     for (noun, value) in attachments {
         texts.push(match unpack(value, noun)? {
             Source::Text(text) => text,
-            Source::File(path) => match fetch_text(&browser::absolute_url(&format!("{root}{path}"))).await {
-                Ok(text) if text.len() <= SAVED_BYTES_MAX => text,
+            Source::File(path) => match fetch_bytes(&browser::absolute_url(&format!("{root}{path}"))).await {
+                Ok(bytes) if bytes.len() <= SAVED_BYTES_MAX => decode(&bytes)
+                    .map_err(|error| format!("The file “{}” was not opened. {}", truncate(&path), error.message()))?
+                    .into_owned(),
                 Ok(_) => return Err(format!("The file “{}” is too large for a {noun}.", truncate(&path))),
                 Err(why) => return Err(format!("The file “{}” could not be fetched: {why}.", truncate(&path))),
             },

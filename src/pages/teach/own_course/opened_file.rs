@@ -28,9 +28,9 @@ impl OpenedFile {
     /// Returns the problem in the terms of the kind of file that the text is meant to be.
     pub fn parse(text: &str) -> Result<OpenedFile, String> {
         // The file may not be valid TOML. A course holds the other kinds, so the first of these keys decides.
-        let mut keys = text.lines().filter_map(|line| {
-            line.trim_start_matches(['\u{feff}', '[', ' ', '\t']).split(['.', ']', ' ', '=']).next()
-        });
+        let mut keys = text
+            .lines()
+            .filter_map(|line| line.trim_start_matches(['[', ' ', '\t']).split(['.', ']', ' ', '=']).next());
         match keys.find(|key| ["stories", "cards", "items"].contains(key)) {
             Some("stories") => story_file::parse_all(text).map(OpenedFile::Stories),
             Some("cards") => Err("This file is a deck. Open it on the page Your own decks.".to_owned()),

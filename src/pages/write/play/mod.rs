@@ -14,6 +14,7 @@ use yew::prelude::*;
 
 use super::results::challenge_nav;
 use super::storage::load_all;
+use crate::platform::file_import::{DecodeError, decode};
 use crate::platform::loader::{EDITOR_STYLES, fetch_text, load_stylesheet};
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QueryParams;
@@ -78,7 +79,11 @@ async fn read_run(name: String, file: Blob) -> Result<OpenedRun, String> {
     }
     let bytes = browser::read_slice(&file, 0, file.size() as usize).await;
     let bytes = bytes.ok_or_else(|| format!("The browser could not read {name}. Open it again."))?;
-    let run = RecordedRun::from_text(&String::from_utf8_lossy(&bytes));
+    let text = match decode(&bytes) {
+        Err(error @ DecodeError::NotUtf8) => return Err(format!("{name} was not opened. {}", error.message())),
+        text => text.unwrap_or_default(),
+    };
+    let run = RecordedRun::from_text(&text);
     run.map(|run| OpenedRun::new(&name, run)).map_err(|error| format!("{name} was not opened: {error}."))
 }
 

@@ -6,14 +6,14 @@ use super::columns::is_known;
 use super::recording::Recording;
 use super::rows::{Row, Table};
 use super::{Datum, error, keyword, parse_kind};
-use crate::platform::file_import::delimited::{self, Rows, SEPARATORS};
+use crate::platform::file_import::delimited::{self, Precedence, Rows, find_separator};
 
 /// The number of rows that are searched for the header, which may follow a title.
 const HEADER_ROWS_MAX: usize = 20;
 
 /// Reads a CSV file, or returns `None` if the text has no header with at least three known columns.
 pub fn read(text: &str) -> Option<Result<Recording, ParseError>> {
-    SEPARATORS.into_iter().find_map(|separator| {
+    find_separator(Precedence::CommaFirst, |separator| {
         let mut rows = Rows::new(text, separator);
         let is_header = |row: &delimited::Row| row.iter().filter(|(name, _)| is_known(name)).count() >= 3;
         let header = rows.by_ref().take(HEADER_ROWS_MAX).flatten().find(is_header)?;

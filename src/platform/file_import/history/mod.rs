@@ -23,7 +23,7 @@ mod times;
 use faultline_model::consistency::{OpKind, ParseError};
 use faultline_model::job;
 
-use super::{ImportBlocked, ImportOptions, encoding};
+use super::{DecodeError, encoding};
 use crate::platform::number::to_ascii;
 use crate::platform::query::truncate;
 pub use assumptions::{Assumptions, Change, Choices, Dependency, ImportedHistory, Interpretation};
@@ -58,7 +58,7 @@ impl Datum {
     }
 }
 
-/// Reads a history in any supported format and encoding, and finds out what its verdict depends on.
+/// Reads a history in any supported format, and finds out what its verdict depends on.
 ///
 /// # Errors
 /// Names the first problem, its line and its fix.
@@ -74,15 +74,13 @@ pub fn start_reading(bytes: &[u8], choices: &Choices) -> Result<Interpretation, 
     if bytes.len() as u64 > BYTES_MAX {
         return Err(error(0, TOO_LARGE));
     }
-    let label = match encoding::detect_encoding(bytes, ImportOptions::default()) {
-        Ok(label) => label,
-        // Values are only compared for equality, which every single-byte code page preserves.
-        Err(ImportBlocked::Ambiguous(_)) => "windows-1252",
-        Err(ImportBlocked::Invalid(_)) => {
-            return Err(error(0, "this is not a text file; unpack it, or save the table as CSV"));
+    let text = encoding::plain_text(bytes).map_err(|cause| match cause {
+        DecodeError::NotUtf8 => {
+            error(0, "the text is not in UTF-8; save it in that encoding (in Excel, as “CSV UTF-8”)")
         }
-    };
-    let text = without_fences(&encoding::to_nfc(encoding::decode_as(bytes, label)));
+        _ => error(0, "this is not a text file; unpack it, or save the table as CSV"),
+    })?;
+    let text = without_fences(&encoding::to_nfc(text));
     Interpretation::new(parse(text)?, choices.clone())
 }
 

@@ -6,6 +6,7 @@ use super::columns::{Column, Places, parse_outcome};
 use super::recording::Recording;
 use super::times::{self, Span};
 use super::{DEFAULT_KEY, Datum, NIL, client_name, error, parse_kind};
+use crate::platform::number::to_ascii;
 use crate::platform::query::truncate;
 
 #[derive(Default)]
@@ -174,8 +175,12 @@ impl<'a> Cells<'a> {
         if is_nil(text) { Ok(NIL.to_owned()) } else { self.word(text) }
     }
 
-    /// Drops the `.0` that tools add to the numbers of a column with empty cells.
+    /// Spells a number in ASCII digits, without the `.0` that tools add in a column with empty cells.
     fn word(&self, text: &str) -> Result<String, String> {
+        let ascii: String = text.chars().map(to_ascii).collect();
+        let is_number = ascii.chars().all(|c| c.is_ascii_digit() || "+-.,".contains(c));
+        let text = if self.is_csv && is_number { &ascii } else { text };
+
         if self.is_csv && times::is_rounded(text) {
             return Err(format!("a spreadsheet has rounded a number to `{}`; use the original file", truncate(text)));
         }

@@ -137,6 +137,18 @@ fn the_summary_says_what_a_separator_was_taken_to_mean() {
 }
 
 #[test]
+fn full_width_digits_are_the_same_value() {
+    let file = "client,op,value,start,end\nA,write,1,0,1\nB,read,1,2,3\n";
+    assert_eq!(describe(file.replace("write,1", "write,１")), describe(file));
+}
+
+#[test]
+fn a_file_in_a_legacy_encoding_is_refused() {
+    let message = describe(b"client,op,value,start,end\nZo\xeb,write,1,0,1\n");
+    assert!(message.contains("“CSV UTF-8”"), "{message}");
+}
+
+#[test]
 fn files_are_read_as_spreadsheets_and_windows_save_them() {
     for original in [CSV, EDN] {
         let utf16: Vec<u8> = format!("\u{feff}{original}").encode_utf16().flat_map(u16::to_le_bytes).collect();

@@ -1,4 +1,4 @@
-//! Handles Anki's plain-text export: header lines, HTML, cloze deletions and media references.
+//! Handles Anki's plain-text export: header lines and cloze deletions.
 //!
 //! ```text
 //! #separator:tab
@@ -8,8 +8,6 @@
 //! ```
 //!
 //! Only lines with a known key are headers. Any other line starting with `#` is a card.
-
-use std::cell::Cell;
 
 use crate::platform::file_import::delimited::SEPARATORS;
 use crate::study::decks::card_draft::Field;
@@ -72,92 +70,6 @@ fn separator(value: &str) -> Option<char> {
     Some(named).filter(|delimiter| SEPARATORS.contains(delimiter))
 }
 
-/// Strips HTML and media references from cells, and counts the media dropped.
-#[derive(Default)]
-pub struct CellCleaner {
-    pub is_html: bool,
-    /// Number of images and sounds dropped.
-    pub n_media: Cell<usize>,
-}
-
-impl CellCleaner {
-    /// Returns a cell's plain text, preserving line breaks.
-    pub fn clean(&self, cell: &str) -> String {
-        let text = self.strip_spans(cell, "[sound:", "]");
-        if self.is_html { self.strip_tags(&text) } else { text }
-    }
-
-    /// Returns a note about the dropped media, if there were any.
-    pub fn note(&self) -> Option<String> {
-        match self.n_media.get() {
-            0 => None,
-            1 => Some("A picture or sound was left out: cards here have texts only.".to_owned()),
-            n => Some(format!("{n} pictures and sounds were left out: cards here have texts only.")),
-        }
-    }
-
-    /// Removes and counts every span between the markers `from` and `to`.
-    fn strip_spans(&self, text: &str, from: &str, to: &str) -> String {
-        let mut parts = text.split(from);
-        let mut remaining = parts.next().unwrap_or_default().to_owned();
-        for part in parts {
-            match part.split_once(to) {
-                Some((_, after)) => {
-                    self.n_media.set(self.n_media.get() + 1);
-                    remaining += after;
-                }
-                None => remaining.extend([from, part]),
-            }
-        }
-        remaining
-    }
-
-    fn strip_tags(&self, html: &str) -> String {
-        let mut parts = html.split('<');
-        let mut text = parts.next().unwrap_or_default().to_owned();
-        for part in parts {
-            let (tag, after) = part.split_once('>').unwrap_or(("", part));
-            if ["br", "div", "/div", "/p", "li", "/tr"].iter().any(|line| tag.starts_with(line)) {
-                text.push('\n');
-            }
-            if ["img", "audio", "video", "svg"].iter().any(|media| tag.starts_with(media)) {
-                self.n_media.set(self.n_media.get() + 1);
-            }
-            text += after;
-        }
-        decode_entities(&text)
-    }
-}
-
-/// Decodes numeric and common named HTML entities.
-fn decode_entities(html: &str) -> String {
-    let mut parts = html.split('&');
-    let mut text = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let (name, after) = part.split_once(';').unwrap_or(("", part));
-        let c = match name {
-            "nbsp" => Some(' '),
-            "lt" => Some('<'),
-            "gt" => Some('>'),
-            "quot" => Some('"'),
-            "amp" => Some('&'),
-            name => name.strip_prefix('#').and_then(|number| {
-                let hex = number.strip_prefix(['x', 'X']);
-                let code = hex.map_or_else(|| number.parse(), |hex| u32::from_str_radix(hex, 16));
-                char::from_u32(code.ok()?)
-            }),
-        };
-        match c {
-            Some(c) => {
-                text.push(c);
-                text += after;
-            }
-            None => text.extend(["&", part]),
-        }
-    }
-    text
-}
-
 /// Opening marker of a cloze deletion.
 pub const CLOZE: &str = "{{c";
 
@@ -180,24 +92,44 @@ pub fn expand_cloze(mut row: Vec<Field>) -> Vec<Field> {
     row
 }
 
-/// Replaces each cloze deletion with its hint in brackets. Returns the new text and the deleted words.
+/// Replaces each cloze deletion with its hint in brackets. Returns the new text and the deleted words. A deletion within
+/// another is part of that one's words.
 fn blank_deletions(text: &str) -> (String, Vec<String>) {
-    let mut parts = text.split(CLOZE);
-    let mut question = parts.next().unwrap_or_default().to_owned();
+    let mut question = String::new();
     let mut deletions = Vec::new();
+    // Where each deletion that is still open starts in `question`, with its marker.
+    let mut open: Vec<(usize, &str)> = Vec::new();
 
-    for part in parts {
-        if let Some((cloze, after)) = part.split_once("}}")
-            && let Some((_number, content)) = cloze.split_once("::")
+    let mut rest = text;
+    while let Some(c) = rest.chars().next() {
+        if let Some(after) = rest.strip_prefix("}}")
+            && let Some((start, marker)) = open.pop()
         {
-            let (word, hint) = content.split_once("::").unwrap_or((content, "…"));
-            deletions.push(word.to_owned());
-            question.extend(["[", hint, "]", after]);
-        } else {
-            question.extend([CLOZE, part]);
+            let deletion = question.split_off(start);
+            let content = &deletion[marker.len()..];
+            let (words, hint) = content.split_once("::").unwrap_or((content, "…"));
+            if open.is_empty() {
+                deletions.push(words.to_owned());
+                question.extend(["[", hint, "]"]);
+            } else {
+                question += words;
+            }
+            rest = after;
+            continue;
         }
+
+        open.extend(opening_marker(rest).map(|marker| (question.len(), marker)));
+        question.push(c);
+        rest = &rest[c.len_utf8()..];
     }
     (question, deletions)
+}
+
+/// Returns the marker with which a text starts, such as `{{c1::`.
+fn opening_marker(text: &str) -> Option<&str> {
+    let after_numbers = text.strip_prefix(CLOZE)?.trim_start_matches(|c: char| c.is_ascii_digit() || c == ',');
+    let content = after_numbers.strip_prefix("::")?;
+    Some(&text[..text.len() - content.len()])
 }
 
 #[cfg(test)]
@@ -217,15 +149,6 @@ mod tests {
     }
 
     #[test]
-    fn html_and_media_are_stripped() {
-        let cleaner = CellCleaner { is_html: true, ..CellCleaner::default() };
-        assert_eq!(cleaner.clean("5 &lt; 6<img src=\"a.png\"><br>&#8594; &copy; &amp;lt;"), "5 < 6\n→ &copy; &lt;");
-        assert_eq!(cleaner.clean("yes[sound:a.mp3] [sound"), "yes [sound");
-        assert_eq!(cleaner.n_media.get(), 2);
-        assert_eq!(CellCleaner::default().clean("a < b > c &lt;"), "a < b > c &lt;");
-    }
-
-    #[test]
     fn cloze_deletions_become_the_answer() {
         let row =
             |text: &str| vec![Field { name: "question", n: 0, text: text.to_owned(), position: Default::default() }];
@@ -235,6 +158,7 @@ mod tests {
             fields_of("{{c1::Two}} of three are a {{c2::majority::how many?}}."),
             "[…] of three are a [how many?]. / Two, majority"
         );
+        assert_eq!(fields_of("{{c1::A {{c2::majority::who?}} of votes}} wins."), "[…] wins. / A majority of votes");
         assert_eq!(fields_of("a {{c1 b"), "a {{c1 b");
     }
 }

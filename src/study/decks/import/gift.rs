@@ -5,15 +5,17 @@
 //! ```
 //!
 //! A question with one correct option becomes a multiple-choice card, matching pairs of step and position an ordering
-//! card, and a numerical question a numeric card with its tolerance. Any other question with an answer becomes a recall
+//! card, and a numerical question a numeric card with its tolerance or range. Any other question with an answer becomes a recall
 //! card, including one with several correct options. Partial credit counts as wrong, unless no option earns more.
 
-use super::anki::CellCleaner;
+use super::cleaning::Cleaner;
 use super::spreadsheet::{build_cards, escape_backslashes};
+use crate::content::Unit;
 use crate::study::decks::answer_position::{self, ANSWER_POSITION};
 use crate::study::decks::card_draft::{Field, N_STEPS, UNNUMBERED};
 use crate::study::decks::numeric_card::numeric;
 use crate::study::decks::{ID_MAX, ImportError, ParsedDeck, Position, slug};
+use crate::study::practice::{Value, answer};
 
 const NO_ANSWERS: &str = "it has no answers in braces, such as `{=right ~wrong}`";
 /// The weight of an option that earns full marks.
@@ -27,16 +29,23 @@ pub fn parse(text: &str) -> Option<ParsedDeck> {
     }
     let (descriptions, questions): (Vec<_>, Vec<_>) = items.into_iter().partition(|(_, text)| is_description(text));
 
-    let cleaner = CellCleaner { is_html: true, ..CellCleaner::default() };
+    let cleaner = Cleaner::default();
     let mut used_ids = Vec::new();
+    let mut unmarked_lines = Vec::new();
     let mut rows = Vec::new();
     for (line, text) in questions {
         let position = Position { line, column: 1 };
-        let row = match GiftQuestion::parse(&text) {
-            Some(question) => Ok(question.fields(position, &mut used_ids, &cleaner)),
-            None => Err(ImportError { position, message: NO_ANSWERS.to_owned() }),
+        let Some(question) = GiftQuestion::parse(&text) else {
+            rows.push((position, Err(ImportError { position, message: NO_ANSWERS.to_owned() })));
+            continue;
         };
-        rows.push((position, row));
+
+        question.inspect(&cleaner);
+        let fields = question.fields(position, &mut used_ids);
+        if question.is_numeric() && fields.iter().all(|field| field.name != "unit") {
+            unmarked_lines.push(line.to_string());
+        }
+        rows.push((position, Ok(fields)));
     }
 
     let mut parsed = ParsedDeck::default();
@@ -44,7 +53,13 @@ pub fn parse(text: &str) -> Option<ParsedDeck> {
     let separator = ',';
     build_cards(rows, separator, &mut parsed);
 
-    parsed.notes.extend(cleaner.note());
+    parsed.notes.extend(cleaner.notes("put `[html]` before the question"));
+    if !unmarked_lines.is_empty() {
+        let lines = unmarked_lines.join(", ");
+        parsed.notes.push(format!(
+            "Numbers that cannot be marked, such as negative ones, became recall cards, which no exam asks: line {lines}."
+        ));
+    }
     if !descriptions.is_empty() {
         let lines: Vec<String> = descriptions.iter().map(|(line, _)| line.to_string()).collect();
         let lines = lines.join(", ");
@@ -125,16 +140,34 @@ impl<'a> GiftQuestion<'a> {
         self.answers.starts_with(['=', '~', '#']) || true_false(self.answers).is_some() || !self.name.is_empty()
     }
 
+    fn is_numeric(&self) -> bool {
+        split_unescaped(self.answers, "####").0.starts_with('#')
+    }
+
     /// Converts a text to plain text. It has the question's format, unless it has a marker of its own.
-    fn plain_text(&self, text: &str, cleaner: &CellCleaner) -> String {
+    fn plain_text(&self, text: &str, cleaner: &Cleaner) -> String {
         let (format, text) = split_format(text).unwrap_or((self.format, text));
         let text = unescape(text.trim());
-        escape_backslashes(if format == "html" { cleaner.clean(&text).trim().to_owned() } else { text })
+        escape_backslashes(match format {
+            "html" => cleaner.html(&text).trim().to_owned(),
+            "plain" => text,
+            _ => cleaner.typed(text),
+        })
+    }
+
+    /// Shows each text to `cleaner` exactly once, for its notes. A card may use a text twice, or not at all.
+    fn inspect(&self, cleaner: &Cleaner) {
+        let (answers, general_feedback) = split_unescaped(self.answers, "####");
+        let options = AnswerBlock::parse(answers).options;
+        let option_texts = options.iter().flat_map(|option| [option.text, option.feedback]);
+        for text in [self.before, self.after, general_feedback].into_iter().chain(option_texts) {
+            self.plain_text(text, cleaner);
+        }
     }
 
     /// Converts the question to card fields. Its name becomes the card id, unless already taken.
-    fn fields(&self, position: Position, used_ids: &mut Vec<String>, cleaner: &CellCleaner) -> Vec<Field> {
-        let mut card = CardBuilder { question: self, cleaner, position, fields: Vec::new() };
+    fn fields(&self, position: Position, used_ids: &mut Vec<String>) -> Vec<Field> {
+        let mut card = CardBuilder { question: self, position, fields: Vec::new() };
 
         if !self.name.is_empty() {
             let id = slug(&unescape(self.name), ID_MAX);
@@ -182,14 +215,13 @@ impl<'a> GiftQuestion<'a> {
 /// The fields of a card, while they are collected from a question.
 struct CardBuilder<'a> {
     question: &'a GiftQuestion<'a>,
-    cleaner: &'a CellCleaner,
     position: Position,
     fields: Vec<Field>,
 }
 
 impl CardBuilder<'_> {
     fn plain(&self, text: &str) -> String {
-        self.question.plain_text(text, self.cleaner)
+        self.question.plain_text(text, &Cleaner::default())
     }
 
     /// Returns the question's text, with a gap if its answers stand in the middle.
@@ -226,15 +258,16 @@ impl CardBuilder<'_> {
         self.add_plain("why wrong #", 1, why_wrong);
     }
 
-    /// Adds an answer of the form `number` or `number:tolerance`.
+    /// Adds an answer of the form `number`, `number:tolerance` or `least..most`.
     fn add_number(&mut self, answer: &str) {
         let (number, tolerance) = answer.split_once(':').unwrap_or((answer, ""));
-        self.add("answer", UNNUMBERED, number.to_owned());
+        let [number, tolerance] = centre_range(answer).unwrap_or([number, tolerance].map(str::to_owned));
+        let can_be_marked = numeric(&number, "count", &tolerance).is_ok();
 
-        // Negative numbers and ranges become recall cards.
-        if numeric(number, "count", tolerance).is_ok() {
+        self.add("answer", UNNUMBERED, number);
+        if can_be_marked {
             self.add("unit", UNNUMBERED, "count".to_owned());
-            self.add("tolerance", UNNUMBERED, tolerance.to_owned());
+            self.add("tolerance", UNNUMBERED, tolerance);
         }
     }
 
@@ -343,6 +376,21 @@ impl<'a> GiftOption<'a> {
         let weight = percent.split('.').next().and_then(|whole| whole.parse().ok()).unwrap_or(0);
         GiftOption { text, feedback, is_choice, weight }
     }
+}
+
+/// Converts a range such as `52..53` to its centre and the tolerance around it.
+fn centre_range(range: &str) -> Option<[String; 2]> {
+    let (least, most) = range.split_once("..")?;
+    let [Ok(Value::Count(least)), Ok(Value::Count(most))] = [least, most].map(|end| answer::parse(end, Unit::Count))
+    else {
+        return None;
+    };
+
+    let tolerance = most.checked_sub(least)? / 2;
+    Some([least + tolerance, tolerance].map(|millionths| {
+        let digits = format!("{}.{:06}", millionths / 1_000_000, millionths % 1_000_000);
+        digits.trim_end_matches('0').trim_end_matches('.').to_owned()
+    }))
 }
 
 /// Extracts ordered steps from `text -> position` pairs, as our export writes them.
@@ -471,9 +519,32 @@ Why? {}
             parsed.notes,
             [
                 "A picture or sound was left out: cards here have texts only.",
+                "Numbers that cannot be marked, such as negative ones, became recall cards, which no exam asks: line 24.",
                 "Descriptions have no answers in braces and were left out: line 6."
             ]
         );
+    }
+
+    #[test]
+    fn each_picture_is_counted_once() {
+        for answers in ["=a<img> ~b<img>#<img>", "~%50%a<img> ~%50%b<img> ~c<img>", "T#<img>#<img>####<img>"] {
+            let parsed = parse(&format!("[html]Which?<img>{{{answers}}}")).expect("it is GIFT");
+            assert_eq!(parsed.notes, ["4 pictures and sounds were left out: cards here have texts only."], "{answers}");
+        }
+    }
+
+    #[test]
+    fn a_range_is_marked_and_a_negative_number_is_noted() {
+        let parsed = parse("::year::How long?{#52..53}\n\n::ten::How many?{#0..20}\n\n::left::What is left?{#-12:0}");
+        let parsed = parsed.expect("it is GIFT");
+        expect![[r#"
+            id,question,answer,unit,tolerance
+            year,How long?,52.5,count,0.5
+            ten,How many?,10,count,10
+            left,What is left?,-12,,
+        "#]]
+        .assert_eq(&csv::write(&parsed.cards));
+        assert!(parsed.notes.len() == 1 && parsed.notes[0].ends_with("no exam asks: line 5."), "{:?}", parsed.notes);
     }
 
     #[test]

@@ -10,9 +10,10 @@
 //! The first two columns are the question and the answer. The user is asked to choose if the first row could be a
 //! header in an unknown language, or if there are more columns.
 
-use super::anki::{CLOZE, CellCleaner, FileHeader};
+use super::anki::{CLOZE, FileHeader};
+use super::cleaning::{Cleaner, TABLE_HTML_FIX};
 use super::spreadsheet::{HEADER_SEARCH_ROWS, escape_backslashes, parse_rows};
-use crate::platform::file_import::delimited::{Row, Rows, SEPARATORS, unescape_formula};
+use crate::platform::file_import::delimited::{Precedence, Row, Rows, SEPARATORS, find_separator, unescape_formula};
 use crate::platform::file_import::{Ambiguity, ImportBlocked, ImportOptions};
 use crate::platform::query::truncate;
 use crate::study::decks::csv::Column;
@@ -37,12 +38,11 @@ pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlo
         return parse(&table, options);
     }
     let header = FileHeader::parse(text);
-    let is_possible = |separator: &char| header.separator.is_none_or(|known| known == *separator);
-    for separator in SEPARATORS.into_iter().rev().filter(is_possible) {
-        if let Some(table) = HeaderlessTable::detect(text, separator, &header) {
-            return table.parse(&header, options);
-        }
+    let table = find_separator(Precedence::CommaLast, |separator| HeaderlessTable::detect(text, separator, &header));
+    if let Some(table) = table {
+        return table.parse(&header, options);
     }
+
     let mut parsed = ParsedDeck::default();
     parsed.push_error(ImportError { position: Position { line: 1, column: 1 }, message: NO_CARDS.to_owned() });
     Ok(parsed)
@@ -61,6 +61,10 @@ struct HeaderlessTable {
 
 impl HeaderlessTable {
     fn detect(text: &str, separator: char, header: &FileHeader) -> Option<HeaderlessTable> {
+        if header.separator.is_some_and(|declared| declared != separator) {
+            return None;
+        }
+
         let mut rows = Rows::new(text, separator).skip_to(header.n_lines + 1).collect::<Vec<_>>();
         let mut joined_note = None;
         if separator == '\t' {
@@ -90,7 +94,7 @@ impl HeaderlessTable {
         let choice = match options.selection {
             Some(choice) => choice,
             None if header.is_anki || self.is_unambiguous(&valid) => 0,
-            None => return Err(ImportBlocked::Ambiguous(first_card_prompt(&valid, &self.filled, options))),
+            None => return Err(ImportBlocked::Ambiguous(first_card_prompt(&valid, &self.filled))),
         };
 
         // The inverse of how `first_card_prompt` numbers its candidates.
@@ -100,13 +104,10 @@ impl HeaderlessTable {
         let mut parsed = ParsedDeck { notes: self.notes, ..ParsedDeck::default() };
         parsed.notes.extend(extra_cells_note(&self.rows[start..], &columns, header));
 
-        let cleaner = CellCleaner { is_html: header.is_html, ..CellCleaner::default() };
-        let decode = |cell| {
-            let cell = unescape_formula(cell);
-            escape_backslashes(if header.is_anki { cleaner.clean(&cell) } else { cell })
-        };
+        let cleaner = Cleaner::default();
+        let decode = |cell| escape_backslashes(cleaner.cell(unescape_formula(cell), header));
         parse_rows(&mut self.rows.into_iter().skip(start), &columns, self.separator, &decode, &mut parsed);
-        parsed.notes.extend(cleaner.note());
+        parsed.notes.extend(cleaner.notes(TABLE_HTML_FIX));
         Ok(parsed)
     }
 
@@ -128,9 +129,12 @@ impl HeaderlessTable {
 
         let filled = &self.filled;
         let question = filled[pair.min(filled.len().saturating_sub(2))];
-        let answer = filled[(pair + 1).min(filled.len() - 1)];
         columns[question] = Some(("question", 0));
-        if answer != question {
+
+        // The first notes may all be clozes, which leave the column of the answers empty.
+        let mut later = (question + 1..columns.len()).filter(|at| !header.metadata_columns.contains(at));
+        let answer = if filled.len() > 1 { Some(filled[(pair + 1).min(filled.len() - 1)]) } else { later.next() };
+        if let Some(answer) = answer {
             columns[answer] = Some(("answer", 0));
         }
         columns
@@ -152,7 +156,7 @@ fn first_card_row(rows: &[Result<Row, ImportError>], header: &FileHeader) -> Opt
 }
 
 fn is_cloze(row: &Row, header: &FileHeader) -> bool {
-    header.is_anki && row[0].0.contains(CLOZE)
+    header.is_anki && row.iter().any(|(text, _)| text.contains(CLOZE))
 }
 
 fn sampled_rows<'a>(rows: &'a [Result<Row, ImportError>], sample: &[usize]) -> Vec<&'a Row> {
@@ -228,12 +232,12 @@ fn separates_notes(dash: &str, text: &str, lines: &[&str]) -> bool {
 }
 
 /// Builds the prompt that asks which row and which columns hold the first card.
-fn first_card_prompt(sample: &[&Row], filled: &[usize], options: ImportOptions) -> Ambiguity {
+fn first_card_prompt(sample: &[&Row], filled: &[usize]) -> Ambiguity {
     let mut candidates = Vec::new();
     for (line, row) in sample.iter().take(2).enumerate() {
         for (pair, at) in filled.windows(2).take(3).enumerate() {
             let [question, answer] = [at[0], at[1]].map(|at| truncate(row[at].0.trim()));
-            let options = ImportOptions { selection: Some(line * HEADER_SEARCH_ROWS + pair), ..options };
+            let options = ImportOptions { selection: Some(line * HEADER_SEARCH_ROWS + pair) };
             candidates.push((format!("{question} → {answer}"), options));
         }
     }

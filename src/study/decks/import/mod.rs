@@ -3,6 +3,7 @@
 
 mod anki;
 mod choice_columns;
+mod cleaning;
 mod column_names;
 mod gift;
 mod headerless;

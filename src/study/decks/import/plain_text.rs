@@ -34,7 +34,10 @@ pub fn parse(text: &str) -> Option<ParsedDeck> {
 fn split_cards(text: &str, format: QuizFormat) -> Vec<Vec<Field>> {
     let mut cards: Vec<Vec<Field>> = Vec::new();
     let mut is_after_blank = true;
-    for (line, text) in (1..).zip(text.lines().map(str::trim)) {
+    // The white space before the last label, which the lines below it are indented from.
+    let mut margin = "";
+    for (line, indented) in (1..).zip(text.lines()) {
+        let text = indented.trim();
         if text.is_empty() {
             is_after_blank = true;
             continue;
@@ -50,6 +53,12 @@ fn split_cards(text: &str, format: QuizFormat) -> Vec<Vec<Field>> {
         };
         if starts_card || cards.is_empty() {
             cards.push(Vec::new());
+        }
+
+        let is_continued = column.is_none() && cards.last().is_some_and(|card| !card.is_empty());
+        let content = if is_continued { indented.strip_prefix(margin).unwrap_or(content) } else { content };
+        if !is_continued {
+            margin = &indented[..indented.len() - indented.trim_start().len()];
         }
 
         if let Some(card) = cards.last_mut() {

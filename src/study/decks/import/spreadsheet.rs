@@ -10,10 +10,11 @@
 //! tried as `gift`, as `plain_text` and as a `headerless` table. All sheets of a workbook that have a header row
 //! form one deck.
 
-use super::anki::{self, CellCleaner, FileHeader};
+use super::anki::{self, FileHeader};
 use super::choice_columns::KeyStyle;
+use super::cleaning::{Cleaner, TABLE_HTML_FIX, keep_indentation};
 use super::{column_names, gift, headerless, plain_text};
-use crate::platform::file_import::delimited::{Row, Rows, SEPARATORS, unescape_formula};
+use crate::platform::file_import::delimited::{Precedence, Row, Rows, find_separator, unescape_formula};
 use crate::platform::file_import::{ImportBlocked, ImportOptions, SHEET_MARKER};
 use crate::platform::query::truncate;
 use crate::study::decks::card_draft::{CardDraft, Field};
@@ -103,47 +104,37 @@ struct Table<'a> {
 
 impl Table<'_> {
     fn detect(text: &str) -> Option<Table<'_>> {
-        for separator in SEPARATORS {
+        find_separator(Precedence::CommaFirst, |separator| {
             let mut rows = Rows::new(text, separator);
-            for _ in 0..HEADER_SEARCH_ROWS {
-                let Some(row) = rows.next() else { break };
-                let Ok(row) = row else { continue };
-                let columns = column_names::parse_header(&row);
-                if column_names::has_card_columns(&columns) {
-                    let ignored_note = column_names::ignored_columns_note(&row, &columns);
-                    return Some(Table {
-                        rows,
-                        separator,
-                        columns,
-                        ignored_note,
-                        file_header: FileHeader::parse(text),
-                    });
-                }
-            }
-        }
-        None
+            let is_header = |row: &Row| column_names::has_card_columns(&column_names::parse_header(row));
+            let header = rows.by_ref().take(HEADER_SEARCH_ROWS).flatten().find(is_header)?;
+
+            let columns = column_names::parse_header(&header);
+            let ignored_note = column_names::ignored_columns_note(&header, &columns);
+            Some(Table { rows, separator, columns, ignored_note, file_header: FileHeader::parse(text) })
+        })
     }
 
     fn parse_into(self, parsed: &mut ParsedDeck) {
         let is_own_export = self.columns.starts_with(&[Some(("id", 0)), Some(("question", 0))]);
-        let cleaner = CellCleaner { is_html: self.file_header.is_html, ..CellCleaner::default() };
+        let cleaner = Cleaner::default();
         let decode = |cell| {
-            let cell = unescape_formula(cell);
-            let text = if self.file_header.is_anki { cleaner.clean(&cell) } else { cell };
+            let text = cleaner.cell(unescape_formula(cell), &self.file_header);
             // In our own exports a backslash is an escape. In other files it is literal.
             if is_own_export && has_markdown_escapes(&text) { text } else { escape_backslashes(text) }
         };
         parse_rows(&mut skip_delimiter_row(self.rows), &self.columns, self.separator, &decode, parsed);
-        parsed.notes.extend(self.ignored_note.into_iter().chain(cleaner.note()));
+        parsed.notes.extend(self.ignored_note.into_iter().chain(cleaner.notes(TABLE_HTML_FIX)));
     }
 }
 
 /// Skips the delimiter row that follows the header in a Markdown table.
-fn skip_delimiter_row(rows: Rows) -> Rows {
-    let mut below = rows.clone();
+fn skip_delimiter_row(rows: Rows) -> impl Iterator<Item = Result<Row, ImportError>> {
     let is_delimiter_row =
-        |row: Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'));
-    if below.next().and_then(Result::ok).is_some_and(is_delimiter_row) { below } else { rows }
+        |row: &Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'));
+    let mut rows = rows.peekable();
+    rows.next_if(|row| row.as_ref().is_ok_and(is_delimiter_row));
+    rows
 }
 
 /// Parses rows into cards and adds them to `parsed`.
@@ -182,10 +173,14 @@ pub fn build_cards(rows: Vec<(Position, Result<Vec<Field>, ImportError>)>, separ
     let key_style = KeyStyle::detect(valid());
     let decimals = DecimalSeparator::detect(valid(), separator);
     for (position, row) in rows {
-        let row =
-            row.map(anki::expand_cloze).and_then(|row| key_style.resolve(row)).and_then(|row| decimals.resolve(row));
+        let row = row.map(anki::expand_cloze).map(with_indentation);
+        let row = row.and_then(|row| key_style.resolve(row)).and_then(|row| decimals.resolve(row));
         parsed.push_card(row.and_then(|row| CardDraft::from_fields(&row, position)), position);
     }
+}
+
+fn with_indentation(row: Vec<Field>) -> Vec<Field> {
+    row.into_iter().map(|field| Field { text: keep_indentation(&field.text), ..field }).collect()
 }
 
 /// Returns whether the text has backslashes, and is exactly what our Markdown writer would produce.
@@ -421,6 +416,53 @@ mod tests {
     }
 
     #[test]
+    fn formatting_that_carries_meaning_is_kept() {
+        const ANKI: &str = "#separator:tab\n#html:true\n";
+        for (text, expect) in [
+            (format!("{ANKI}How many?\t2<sup>32</sup>"), "How many? 2³²"),
+            (format!("{ANKI}When?\tIf W < N and 2W > N"), "When? If W < N and 2W > N"),
+            (format!("{ANKI}When?\tif a:<div>&nbsp; b()</div>"), "When? if a:/__b()"),
+            ("::stale::[html]Stale if R + W &le; N?{T}".to_owned(), "Stale if R + W ≤ N? True, not False"),
+            ("question,answer\nWhen?,\"if a:\n    commit()\nreply()\"".to_owned(), "When? if a:/____commit()/reply()"),
+            ("question,answer\nWhat?,\"```c\nif (a)\n\t*b* = 1;\n```\"".to_owned(), "What? if (a)/____*b* = 1;"),
+            (" Q: When?\n A: if a:\n   commit()\n reply()".to_owned(), "When? if a:/__commit()/reply()"),
+        ] {
+            assert_eq!(cards_text(&text).replace('\u{a0}', "_"), expect, "{text}");
+        }
+    }
+
+    #[test]
+    fn html_that_is_not_flagged_gets_a_note() {
+        for (text, fix) in [
+            ("#separator:tab\n#html:false\nHow many?\t2<sup>32</sup>", "`#html:true`"),
+            ("question,answer\nHow many?,2<sup>32</sup>", "`#html:true`"),
+            ("How many?{=2<sup>32</sup>}", "`[html]`"),
+        ] {
+            let summary = cards_text(text);
+            assert!(summary.starts_with("How many? 2<sup>32</sup> · Some texts have HTML"), "{summary}");
+            assert!(summary.contains(fix), "{summary}");
+        }
+    }
+
+    #[test]
+    fn cloze_notes_need_no_extra_text() {
+        let clozes = "#separator:tab\n#html:true\n#notetype column:1\n#tags column:4\n\
+                      Cloze\t{{c1::Raft}} elects.\t\t\nCloze\t{{c1::Chord}} hashes.\t\t\n";
+        assert_eq!(cards_text(clozes), "[…] elects. Raft · […] hashes. Chord");
+        let mixed = format!("{clozes}Cloze\t{{{{c1::Zab}}}} orders.\t\t\nBasic\tWhy?\tSo\t\n");
+        assert!(cards_text(&mixed).ends_with("[…] orders. Zab · Why? So"));
+    }
+
+    #[test]
+    fn a_tolerance_has_the_unit_of_its_answer() {
+        for (tolerance, expect) in [("0.5", "0.5 min"), ("30 s", "30 s"), ("1%", "1%"), ("exact", "exact")] {
+            let parsed = parse_ok(&format!("question,answer,unit,tolerance\nHow long?,43.2,min,{tolerance}"));
+            let kind = DraftKind::Number { unit: "duration".to_owned(), tolerance: expect.to_owned() };
+            assert_eq!(parsed.cards[0].kind, kind);
+        }
+    }
+
+    #[test]
     fn workbook_sheets_with_headers_form_one_deck() {
         let sheet = |name: &str, table: &str| format!("{SHEET_MARKER}{name}\n{table}\n");
         let notes = sheet("Notes", "\"Read this first\"");
@@ -437,7 +479,7 @@ mod tests {
     #[test]
     fn the_users_choice_selects_the_first_card() {
         for (selection, n) in [(0, 2), (HEADER_SEARCH_ROWS, 1)] {
-            let options = ImportOptions { encoding: None, selection: Some(selection) };
+            let options = ImportOptions { selection: Some(selection) };
             let parsed =
                 super::parse("Vopros;Otvet\nPochemu;Potomu", options).expect("the choice resolves the ambiguity");
             assert_eq!(parsed.cards.len(), n);
@@ -512,9 +554,10 @@ mod tests {
 
     #[test]
     fn exceeding_a_limit_is_reported() {
-        let many: String = (0..=crate::study::decks::N_CARDS_MAX).map(|n| format!("question {n},a\n")).collect();
+        let many: String = (0..5_000).map(|n| format!("question {n},a\n")).collect();
         let many = parse_ok(&format!("question,answer\n{many}"));
         assert_eq!((many.cards.len(), many.n_errors), (crate::study::decks::N_CARDS_MAX, 1));
+        assert_eq!(many.errors[0].position.line, 2_002);
         let long = parse_ok(&format!("question,answer\n{},a\n", "x".repeat(TEXT_MAX + 1)));
         assert!(long.errors[0].message.contains("shorten it to 4000"), "{long:?}");
         assert_eq!(parse_ok(&"x".repeat(BYTES_MAX + 1)).n_errors, 1);

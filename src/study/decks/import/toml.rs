@@ -26,10 +26,11 @@ use crate::study::decks::{DECK_ID_MAX, ImportError, ParsedDeck, Position, SAVED_
 
 pub const CARDS_HEADER: &str = "[[cards]]";
 pub const NO_CARDS: &str = "there is no card in it; each begins with a line `[[cards]]`";
+const INDENTATION_NOTE: &str =
+    "Indented lines lose their indentation in TOML. To keep it, indent with `\\u00A0`, or put the cards in a table.";
 
 /// Parses a deck. An invalid card is skipped with an error.
 pub fn parse(text: &str) -> ParsedDeck {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.len() > SAVED_BYTES_MAX {
         return ParsedDeck::too_long(text.len(), SAVED_BYTES_MAX);
     }
@@ -108,6 +109,9 @@ impl Section<'_> {
                     for card in cards {
                         let position = self.position(card.span());
                         parsed.push_card(self.card(card, position), position);
+                        if parsed.notes.is_empty() && has_indented_line(card.get_ref()) {
+                            parsed.notes.push(INDENTATION_NOTE.to_owned());
+                        }
                     }
                 }
                 (other, _) => {
@@ -262,6 +266,13 @@ impl Section<'_> {
     }
 }
 
+/// Returns whether one of a card's own texts has an indented line.
+fn has_indented_line(card: &DeValue) -> bool {
+    let DeValue::Table(table) = card else { return false };
+    let mut texts = table.values().filter_map(|value| value.get_ref().as_str());
+    texts.any(|text| text.trim().contains("\n  ") || text.trim().contains("\n\t"))
+}
+
 type KeyName<'a> = toml::de::DeString<'a>;
 
 /// A card's string keys, with the fields they map to.
@@ -310,6 +321,10 @@ fn suggest_fix(message: &str) -> &'static str {
 }
 
 /// Serialises a deck as TOML.
+///
+/// `toml::to_string` cannot replace this. It writes a text with line breaks as a multi-line string, which [`parse`]
+/// joins into one line. Also, a course's links are dated by a stored hash of this text, so another layout would make
+/// those that students have look out of date.
 pub fn write(deck: &UserDeck) -> String {
     let mut text = format!("title = {}\nid = {}\n", quoted(&deck.title), quoted(&deck.id));
     deck.cards.iter().for_each(|card| text += &card_text(card));
@@ -520,6 +535,31 @@ answer = "y"
             line 1, column 6: key with no value, expected `=`; a line is `name = "text"`
         "#]],
         );
+    }
+
+    #[test]
+    fn a_written_deck_keeps_its_layout() {
+        let table = "id,question,answer,wrong 1\na,\"Is it\nso?\",Yes,No\n";
+        expect![[r#"
+            title = "x"
+            id = "x"
+
+            [[cards]]
+            id = "a"
+            prompt = "Is it\nso?"
+            answer = "Yes"
+            distractors = [
+              { text = "No" },
+            ]
+        "#]]
+        .assert_eq(&write(&csv::parse_stored(table).into_deck("x.csv", 0)));
+    }
+
+    #[test]
+    fn lost_indentation_gets_a_note() {
+        let notes = |answer: &str| parse(&format!("[[cards]]\nprompt = \"When?\"\nanswer = \"{answer}\"\n")).notes;
+        assert_eq!(notes(r"if a:\n    commit()"), [INDENTATION_NOTE]);
+        assert!(notes(r"a\nb").is_empty());
     }
 
     #[test]

@@ -12,7 +12,7 @@ mod wording;
 use std::collections::BTreeSet;
 
 use super::card_draft::{CardDraft, DraftKind, generated_id};
-use super::{UserDeck, answer_position};
+use super::{N_CARDS_MAX, UserDeck, answer_position};
 
 /// Whether a card continues the old card with which it is compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,11 +52,19 @@ pub struct DeckMatching {
     /// One for each card of the new deck, in its order.
     matches: Vec<CardMatch>,
     n_old: usize,
+    /// How many of the old cards that no card continues may stay in the deck.
+    n_spared_max: usize,
 }
 
 impl DeckMatching {
     pub fn new(old: &UserDeck, new: &UserDeck) -> DeckMatching {
-        DeckMatching { matches: pairing::pair(&old.cards, &new.cards), n_old: old.cards.len() }
+        DeckMatching { matches: pairing::pair(&old.cards, &new.cards), n_old: old.cards.len(), n_spared_max: 0 }
+    }
+
+    /// Keeps the old cards that no card continues, as far as the deck has room. That is for a file with cards that
+    /// could not be read, since any of them may be one of these.
+    pub fn sparing_unclaimed(self) -> DeckMatching {
+        DeckMatching { n_spared_max: N_CARDS_MAX.saturating_sub(self.matches.len()), ..self }
     }
 
     /// Returns the match of each card of the new deck.
@@ -107,6 +115,16 @@ impl DeckMatching {
 
     /// Returns the indices of the old cards that go, however the open questions are answered.
     pub fn removed(&self) -> Vec<usize> {
+        self.unwanted().into_iter().skip(self.n_spared_max).collect()
+    }
+
+    /// Returns the indices of the old cards that stay although the new deck lacks them.
+    fn spared(&self) -> Vec<usize> {
+        self.unwanted().into_iter().take(self.n_spared_max).collect()
+    }
+
+    /// Returns the indices of the old cards that no card continues, or may continue.
+    fn unwanted(&self) -> Vec<usize> {
         let wanted = self.matches.iter().filter(|card| card.verdict != MatchVerdict::New);
         let wanted: BTreeSet<usize> = wanted.filter_map(|card| card.old).collect();
         (0..self.n_old).filter(|old| !wanted.contains(old)).collect()
@@ -115,7 +133,7 @@ impl DeckMatching {
     pub fn tally(&self) -> Tally {
         let count = |verdict| self.matches.iter().filter(|card| card.verdict == verdict).count();
         Tally {
-            n_kept: count(MatchVerdict::Same),
+            n_kept: count(MatchVerdict::Same) + self.spared().len(),
             n_new: count(MatchVerdict::New),
             n_removed: self.removed().len(),
             n_in_doubt: count(MatchVerdict::InDoubt),
@@ -140,6 +158,10 @@ impl DeckMatching {
                 // Under the id that it came with, it would inherit another card's progress.
                 card.id = take_unused_id(card, &mut taken);
             }
+        }
+
+        for index in self.spared() {
+            deck.cards.insert(index.min(deck.cards.len()), old.cards[index].clone());
         }
         Some(deck)
     }

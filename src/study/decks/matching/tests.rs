@@ -43,6 +43,19 @@ fn reordered_rows_and_columns_and_corrected_answers_are_sure() {
 }
 
 #[test]
+fn a_card_that_could_not_be_read_keeps_its_old_version() {
+    let old = rows("Who leads?,Ana\nWhy do leases expire?,Holders crash\nIs it safe?,Yes");
+    let file = "question,answer\nWho leads?,Ana\nWhy do leases expire?,\nHow many replicas?,Three\nIs it safe?,Yes\n";
+    let new = parse("x.csv", file, Default::default()).expect("the table is unambiguous").into_deck("x.csv", 0);
+
+    let mut matching = DeckMatching::new(&old, &new).sparing_unclaimed();
+    matching.in_doubt().into_iter().for_each(|index| matching.reject(index));
+    assert_eq!(matching.tally(), Tally { n_kept: 3, n_new: 1, n_removed: 0, n_in_doubt: 0 });
+    let replaced = matching.apply(&old, &new).expect("every doubt is settled");
+    assert_eq!((replaced.cards.len(), &replaced.cards[1]), (4, &old.cards[1]));
+}
+
+#[test]
 fn a_small_rewording_with_the_same_answers_is_sure() {
     for (before, after, answer) in [
         ("Is Raft linerizable?", "Is Raft linearizable?", "Yes"),

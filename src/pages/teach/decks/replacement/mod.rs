@@ -21,6 +21,8 @@ pub struct ReplacementProps {
     /// The answers refer to these two decks, so the component needs a new key when either changes.
     pub old: Rc<UserDeck>,
     pub new: Rc<UserDeck>,
+    /// Whether some cards of the file could not be read, so that `new` lacks them.
+    pub is_incomplete: bool,
     /// Gets the new deck with its final ids.
     pub on_replace: Callback<(UserDeck, Tally)>,
     pub on_keep_both: Callback<MouseEvent>,
@@ -91,7 +93,10 @@ impl ReviewContext {
 
 #[component]
 pub fn Replacement(props: &ReplacementProps) -> Html {
-    let suggested = use_memo((), |()| DeckMatching::new(&props.old, &props.new));
+    let suggested = use_memo((), |()| {
+        let matching = DeckMatching::new(&props.old, &props.new);
+        if props.is_incomplete { matching.sparing_unclaimed() } else { matching }
+    });
     let review = use_state(|| Review {
         matching: (*suggested).clone(),
         n_pages_added: BTreeMap::new(),

@@ -40,7 +40,7 @@ pub fn find_separator<T>(precedence: Precedence, read: impl FnMut(char) -> Optio
 pub struct CsvDialect {
     /// ASCII separator. If it is `|`, a cell can contain an escaped `\|`, as in Markdown.
     pub separator: u8,
-    /// Whether spaces are allowed around a quoted cell.
+    /// Whether spaces and tabs are allowed around a quoted cell.
     pub is_spaced: bool,
 }
 
@@ -166,9 +166,10 @@ impl CellReader {
         }
     }
 
-    /// Counts the leading spaces, if the dialect allows them around quotes.
+    /// Counts the leading spaces and tabs, if the dialect allows them around quotes.
     fn count_padding<'a>(&self, bytes: impl Iterator<Item = &'a u8>) -> usize {
-        if self.dialect.is_spaced { bytes.take_while(|byte| **byte == b' ').count() } else { 0 }
+        let is_padding = |byte: &&u8| matches!(byte, b' ' | b'\t') && **byte != self.dialect.separator;
+        if self.dialect.is_spaced { bytes.take_while(is_padding).count() } else { 0 }
     }
 }
 
@@ -206,6 +207,8 @@ mod tests {
             check("\"a\"\"", b',', is_spaced, "Open");
         }
         check("a, \"b, c\" ,d", b',', true, "[a][b, c][d]");
+        check("a,\t\"b\"", b',', true, "[a][b]");
+        check("a\t\t\"b\"", b'\t', true, "[a][][b]");
         check("a, \"b, c\" ,d", b',', false, "[a][ \"b][ c\" ][d]");
         check("\"a\" \"b\"", b',', true, "Followed");
     }

@@ -81,7 +81,7 @@ impl<'a> Rows<'a> {
     }
 
     fn cell(&mut self) -> Result<String, BadQuote> {
-        let is_quoted = self.rest.trim_start_matches(' ').starts_with('"');
+        let is_quoted = self.rest.trim_start_matches([' ', '\t']).starts_with('"');
         let limit = if is_quoted { self.cell_max.and_then(|max| self.rest.char_indices().nth(max)) } else { None };
         let within = &self.rest[..limit.map_or(self.rest.len(), |(at, _)| at)];
 

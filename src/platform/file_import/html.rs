@@ -38,6 +38,7 @@ pub struct HtmlText {
 pub fn to_text(html: &str) -> HtmlText {
     let mut writer = TextWriter::default();
     let mut n_read = 0;
+    let mut ends_in_tag = false;
     for token in tokens(html) {
         let span = match token {
             Token::String(text) => {
@@ -57,14 +58,17 @@ pub fn to_text(html: &str) -> HtmlText {
                 tag.span
             }
             Token::Comment(comment) => comment.span,
-            Token::Error(error) if error.value == Error::EofInTag => {
-                let unread = html.get(n_read..).unwrap_or_default();
-                writer.write(unread.find('<').map_or("", |at| &unread[at..]));
-                break;
+            Token::Error(error) => {
+                ends_in_tag |= error.value == Error::EofInTag;
+                continue;
             }
             _ => continue,
         };
         n_read = span.end;
+    }
+
+    if ends_in_tag {
+        writer.write(html.get(n_read..).unwrap_or_default());
     }
     writer.finish()
 }
@@ -312,6 +316,8 @@ mod tests {
             "If W < N and 2W > N",
             "If W<N and 2W>N",
             "R+W<N",
+            "1 < 2 & R+W<N for all",
+            "<N",
             "1 <2, a <= b, c <- d",
             "Vec<String> from <ana@example.org>",
             "R&D; a & b",

@@ -67,11 +67,7 @@ mod tests {
     #[test]
     fn a_card_with_a_small_edit_keeps_its_id() {
         let before = "question,answer,wrong 1\nWhat does a lease do?,It ends,It stays\nIs it safe?,Yes,No\n";
-        check(
-            before,
-            "question,answer,wrong 1\nWhat does each lease do?,It ends,It stays\nIs it safe?,Yes,No\n",
-            "0 1",
-        );
+        check(before, "question,answer,wrong 1\nWhat does the lease do?,It ends,It stays\nIs it safe?,Yes,No\n", "0 1");
         check(
             before,
             "question,answer,wrong 1\nIs it actually safe?,Yes,No\nWhat does a lease do?,It ends,It stays\n",

@@ -918,7 +918,7 @@ mod storage_power_cut {
 }
 
 mod table {
-    use faultline_model::table::{BadQuote, Cells, CsvDialect, CsvState, Form, Place, cell_length, unquote};
+    use faultline_model::table::{BadQuote, CsvDialect};
 }
 
 mod tick {

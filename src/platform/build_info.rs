@@ -23,10 +23,13 @@ pub struct BuildInfo {
 
 impl BuildInfo {
     pub fn current() -> BuildInfo {
-        match PRERENDERED_ROOT.get() {
-            Some(tag) => BuildInfo::from_start_tag(tag),
-            None => BuildInfo::from_attributes(browser::root_attribute),
+        // The first condition keeps the table of HTML entities out of the wasm.
+        if !browser::IS_BROWSER
+            && let Some(tag) = PRERENDERED_ROOT.get()
+        {
+            return BuildInfo::from_start_tag(tag);
         }
+        BuildInfo::from_attributes(browser::root_attribute)
     }
 
     /// Makes prerendered pages describe the build whose HTML template this is.
@@ -40,7 +43,7 @@ impl BuildInfo {
         BuildInfo::from_attributes(|name| {
             let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
             let (value, _) = rest.split_once('"')?;
-            Some(value.replace("&amp;", "&"))
+            Some(html_escape::decode_html_entities(value).into_owned())
         })
     }
 

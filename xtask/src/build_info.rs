@@ -22,7 +22,7 @@ pub fn stamp(template: &str, host: &HostDetails) -> String {
     let mut tag = String::from("<html ");
     for (name, value) in attributes {
         if let Some(value) = value.as_deref().filter(|value| fits_attribute(value)) {
-            tag += &format!("data-{name}=\"{}\" ", value.replace('&', "&amp;"));
+            tag += &format!("data-{name}=\"{}\" ", html_escape::encode_double_quoted_attribute(value));
         }
     }
     template.replacen("<html ", &tag, 1)

@@ -3,10 +3,15 @@
 //! Values from the query are escaped for their context: HTML attribute, URL or Markdown. No snippet contains a blank
 //! line, because that would end an HTML block in Markdown.
 
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
+
 use super::{CardSet, EmbedConfig, EmbedContent};
 use crate::content::Lab;
 use crate::platform::attachment;
 use crate::platform::route::Route;
+
+/// Characters that browsers tolerate in a URL but other software rejects.
+const STRICT: &AsciiSet = &CONTROLS.add(b'|').add(b'\\').add(b'^').add(b'{').add(b'}');
 
 /// Renders the `<faultline-lab>` custom element, which resizes to fit its content. It falls back to a link until the
 /// script has loaded, or if scripts are off.
@@ -83,7 +88,7 @@ fn url(config: &EmbedConfig, root: &str, query: &str) -> String {
     format!(
         "{root}{}{separator}{}",
         config.route().path(),
-        encode_strict(&(query.to_owned() + &fragment.unwrap_or_default()))
+        utf8_percent_encode(&(query.to_owned() + &fragment.unwrap_or_default()), STRICT)
     )
 }
 
@@ -115,11 +120,6 @@ pub fn title(config: &EmbedConfig) -> String {
         EmbedContent::Card { topic, .. } if config.card_set == CardSet::One => format!("A question on {}", topic.title),
         EmbedContent::Card { topic, .. } => format!("Questions on {}", topic.title),
     }
-}
-
-/// Percent-encodes characters that browsers tolerate in a URL but other software rejects.
-fn encode_strict(query: &str) -> String {
-    query.replace('|', "%7C").replace('\\', "%5C").replace('^', "%5E").replace('{', "%7B").replace('}', "%7D")
 }
 
 /// Escapes text for a double-quoted HTML attribute or element content, and keeps it on one line. Braces would be

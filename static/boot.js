@@ -271,15 +271,17 @@ document.addEventListener("faultline-workbook", ({ detail: { file, resolve, reje
   Promise.all([import("./workbook.js"), file.arrayBuffer()]).then(read).then(resolve, reject);
 });
 
+const NO_SCRIPT = "a script did not arrive. Check your connection, and reload the page";
+
 /** What the program asks of a script, which is fetched with the first request. */
 const services = {
   "faultline-picture": () => import("./picture.js"),
-  "faultline-package": () => import("./package.js"),
+  "faultline-package": () => import("./package.js").catch(() => Promise.reject(new Error(NO_SCRIPT))),
 };
 
 for (const [name, load] of Object.entries(services)) {
-  document.addEventListener(name, ({ detail: { request, resolve, reject } }) => {
-    load().then((script) => script.default(JSON.parse(request))).then(resolve, reject);
+  document.addEventListener(name, ({ detail: { request, onProgress, resolve, reject } }) => {
+    load().then((script) => script.default(JSON.parse(request), onProgress)).then(resolve, reject);
   });
 }
 

@@ -1,215 +1,115 @@
 // @ts-check
-// Makes the LMS package of a lecturer's course, in the browser.
+// Makes an LMS package in the browser, from the archive that has the files of all packages.
 //
-// It starts from the site's package with one item for each topic, which has every page that a course can need. It
-// replaces that package's launch pages and the items of its manifest, and adds the lecturer's stories and decks as
-// files. The lecturer's text goes into the pages and the manifest only through the DOM, and so stays text.
+//   imsmanifest.xml      the manifest (cmi5.xml in a cmi5 package)
+//   cap.html             an item's launch page: the player, with the item's data inlined
+//   LICENSE.txt          the site's licence notices
+//   course/…             the player's scripts and style sheet
+//   site/…               the site's pages and what they load, and a lecturer's stories and decks
 
-import { longestState, STATE_MAX } from "./course/state-format.js";
 import { strFromU8, strToU8, unzipSync, zipSync } from "./fflate.js";
+import { launchFile, manifest } from "./package-manifest.js";
+import { ownPlan, readyMadePlan } from "./package-plan.js";
 
-/**
- * @typedef {object} Unit A topic, a story, a deck or the problems, as `course/course.js` reads it.
- * @property {string} id
- * @property {string} [title]
- * @property {{ path: string, kind?: string, page?: string }[]} [steps]
- * @property {[id: string, isMarked: boolean][]} [cards]
- * @property {string} [file] The text of a story or a deck.
- */
-
-/**
- * @typedef {object} Request
- * @property {string} root The URL of the site.
- * @property {string} name The name of the file to save.
- * @property {string} id
- * @property {string} title
- * @property {string} standard
- * @property {boolean} isCombined Whether the LMS gets one item and one score for all units.
- * @property {string} pass The pass mark, in per cent.
- * @property {string[]} chosen The ids of the cards that count. If there are none, all do.
- * @property {Unit[]} units A topic has only its id.
- */
-
-/** @typedef {import("./course/state-format.js").Item} Item */
+/** @typedef {import("./package-plan.js").Catalogue} Catalogue */
+/** @typedef {import("./package-plan.js").Item} Item */
+/** @typedef {import("./package-plan.js").OwnRequest | import("./package-plan.js").ReadyMadeRequest} Request */
 /** @typedef {Record<string, Uint8Array>} Files */
 
-const LAUNCH_PAGE = /^[^/]+\.html$/;
-const LAUNCH_DATA = "datafromlms, dataFromLMS, launchParameters";
-const OTHER_VERSION = "this page and the site’s packages are from different versions. Reload the page, and try again";
+const ARCHIVE = "packages/files.zip";
+const SITE_STYLE = /\/site-\w+\.css$/;
+const NO_NETWORK = "the network did not answer. Check your connection, and try again";
 const REVOKE_DELAY_MS = 10_000;
 
-/** @param {URL} url */
-async function download(url) {
-  const response = await fetch(url, { cache: "no-cache" }).catch(() => undefined);
-  if (!response) throw new Error("the network did not answer");
-  if (!response.ok) throw new Error(`the server answered with status ${response.status} for ${url.pathname}`);
-  return new Uint8Array(await response.arrayBuffer());
-}
-
 /**
- * @param {Uint8Array} bytes
- * @param {DOMParserSupportedType} type
+ * Makes and saves a package. Returns the name of its file.
+ * @param {Request & { root: string }} request `root` is the URL of the site.
+ * @param {(share: number) => void} onProgress Is told how much of the archive has arrived, from 0 to 1.
  */
-function parse(bytes, type) {
-  return new DOMParser().parseFromString(strFromU8(bytes), type);
-}
+export default async function makePackage(request, onProgress) {
+  const archive = await fetchArchive(new URL(ARCHIVE, request.root), onProgress);
+  const { name, files } = assemble(request, archive);
 
-/**
- * @param {ParentNode} parent
- * @param {string} selector
- */
-function find(parent, selector) {
-  const found = parent.querySelector(selector);
-  if (!found) throw new Error(`the site’s package has no ${selector}`);
-  return found;
-}
-
-/**
- * Returns the launch page for an item, made from another item's.
- * @param {Uint8Array} template
- * @param {Unit & { standard: string }} item
- */
-function launchPage(template, item) {
-  const page = parse(template, "text/html");
-  page.title = `${item.title} · Faultline`;
-  find(page, "h1").textContent = item.title ?? "";
-  find(page, "#course").textContent = JSON.stringify(item).replaceAll("<", "\\u003c");
-  return strToU8(`<!doctype html>\n${page.documentElement.outerHTML}\n`);
-}
-
-/**
- * Replaces all elements that match by a copy of the first for each item.
- * @param {Document} manifest
- * @param {string} selector
- * @param {Unit[]} items
- * @param {(copy: Element, item: Unit) => void} fill
- */
-function repeat(manifest, selector, items, fill) {
-  const old = [...manifest.querySelectorAll(selector)];
-  for (const item of items) {
-    const copy = /** @type {Element} */ (old[0].cloneNode(true));
-    fill(copy, item);
-    old[0].before(copy);
-  }
-  for (const element of old) element.remove();
-}
-
-/**
- * @param {Document} manifest
- * @param {Request} request
- * @param {Unit[]} items
- * @param {string[]} added The paths of the files that the site's package does not have.
- */
-function rewriteScorm(manifest, { id, title }, items, added) {
-  manifest.documentElement.setAttribute("identifier", `faultline-${id}`);
-  find(manifest, "organization > title").textContent = title;
-  repeat(manifest, "item", items, (copy, item) => {
-    copy.setAttribute("identifier", `item-${item.id}`);
-    copy.setAttribute("identifierref", `sco-${item.id}`);
-    find(copy, "title").textContent = item.title ?? "";
-  });
-  repeat(manifest, "resource[href]", items, (copy, item) => {
-    copy.setAttribute("identifier", `sco-${item.id}`);
-    for (const element of [copy, find(copy, "file")]) element.setAttribute("href", `${item.id}.html`);
-  });
-  const file = find(manifest, "resource[identifier=shared] > file");
-  for (const path of added) {
-    const copy = /** @type {Element} */ (file.cloneNode());
-    copy.setAttribute("href", path);
-    file.before(copy);
-  }
-}
-
-/**
- * @param {Document} manifest
- * @param {Request} request
- * @param {Unit[]} items
- */
-function rewriteCmi5(manifest, { id, title }, items) {
-  find(manifest, "course").setAttribute("id", `urn:faultline-${id}:course`);
-  find(manifest, "course > title > langstring").textContent = title;
-  repeat(manifest, "au", items, (copy, item) => {
-    copy.setAttribute("id", `urn:faultline:${id}:${item.id}`);
-    for (const text of copy.querySelectorAll("langstring")) text.textContent = item.title ?? "";
-    find(copy, "url").textContent = `${item.id}.html`;
-  });
-}
-
-/**
- * Throws if an LMS could not keep all of a student's answers, and says which choice would let it.
- * @param {Unit[]} items
- * @param {Unit[]} units
- * @param {string} standard
- */
-function checkRoom(items, units, standard) {
-  /** @type {(items: Unit[], standard: string) => boolean} */
-  const fit = (items, standard) => items.every((item) => longestState(/** @type {Item} */ (item)) <= STATE_MAX[standard]);
-  if (fit(items, standard)) return;
-  const fixes = [fit(items, "scorm2004") && "the format SCORM 2004", fit(units, standard) && "a score for each item"];
-  const fix = fixes.filter(Boolean).join(", or ") || "the format SCORM 2004 and a score for each item";
-  throw new Error(`this format has no room for a student’s answers to so many cards. Choose ${fix}`);
-}
-
-/**
- * Returns a unit with only the chosen cards. Stories and problems keep all of theirs.
- * @param {Unit} unit
- * @param {Request} request
- * @returns {Unit}
- */
-function withChosenCards(unit, { chosen, isCombined }) {
-  const { steps = [], cards = [] } = unit;
-  if (chosen.length === 0 || steps.every((step) => step.kind !== "cards")) return unit;
-  const kept = cards.filter(([id]) => chosen.includes(id));
-  if (kept.length > 0) return { ...unit, cards: kept };
-  // An item of its own must have something to complete.
-  return { ...unit, steps: steps.filter((step) => step.kind !== "cards"), cards: isCombined ? [] : [[`${unit.id}-opened`, false]] };
-}
-
-/**
- * Returns the files of the course's package.
- * @param {Request} request
- */
-async function packageFiles(request) {
-  const { root, id, title, standard, isCombined } = request;
-  /** @type {Files} */
-  const base = unzipSync(await download(new URL(`packages/faultline-${standard}.zip`, root)));
-  const files = Object.fromEntries(Object.entries(base).filter(([path]) => !LAUNCH_PAGE.test(path)));
-  const template = base[Object.keys(base).find((path) => LAUNCH_PAGE.test(path)) ?? ""];
-  /** @type {Unit[]} */
-  const whole = [];
-  for (const { file, ...unit } of request.units) {
-    if (unit.steps === undefined) {
-      if (!base[`${unit.id}.html`]) throw new Error(OTHER_VERSION);
-      whole.push(JSON.parse(find(parse(base[`${unit.id}.html`], "text/html"), "#course").textContent ?? ""));
-      continue;
-    }
-    whole.push(unit);
-    if (file !== undefined) files[`site/own/${unit.id}.toml`] = strToU8(file);
-    if (unit.steps.some(({ page }) => !base[`site/${page}index.html`])) throw new Error(OTHER_VERSION);
-  }
-  const units = whole.map((unit) => withChosenCards(unit, request)).filter((unit) => unit.steps?.length);
-  const added = Object.keys(files).filter((path) => !(path in base));
-  const items = isCombined ? [{ id, title, units }] : units;
-  checkRoom(items, units, standard);
-  for (const item of items) files[`${item.id}.html`] = launchPage(template, { ...item, standard });
-
-  const name = standard === "cmi5" ? "cmi5.xml" : "imsmanifest.xml";
-  const manifest = parse(base[name], "application/xml");
-  (standard === "cmi5" ? rewriteCmi5 : rewriteScorm)(manifest, request, items, added);
-  for (const data of manifest.querySelectorAll(LAUNCH_DATA)) data.textContent = `pass=${request.pass}`;
-  const xml = new XMLSerializer().serializeToString(manifest.documentElement);
-  files[name] = strToU8(`<?xml version="1.0" encoding="UTF-8"?>\n${xml}\n`);
-  return files;
-}
-
-/**
- * Makes and saves the package. Returns the name of its file.
- * @param {Request} request
- */
-export default async function makePackage(request) {
-  const zip = new Blob([zipSync(await packageFiles(request))], { type: "application/zip" });
-  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(zip), download: request.name });
+  const zip = new Blob([zipSync(files)], { type: "application/zip" });
+  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(zip), download: name });
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_DELAY_MS);
-  return request.name;
+  return name;
+}
+
+/**
+ * @param {URL} url
+ * @param {(share: number) => void} onProgress
+ * @returns {Promise<Files>}
+ */
+async function fetchArchive(url, onProgress) {
+  const response = await fetch(url, { cache: "no-cache" }).catch(() => undefined);
+  if (!response) throw new Error(NO_NETWORK);
+  if (!response.ok) {
+    throw new Error(`the server answered with status ${response.status} for ${url.pathname}. Tell the site’s host`);
+  }
+
+  const size = Number(response.headers.get("content-length"));
+  let received = 0;
+  const counter = new TransformStream({
+    transform(chunk, controller) {
+      received += chunk.length;
+      if (size > 0) onProgress(received / size);
+      controller.enqueue(chunk);
+    },
+  });
+  const bytes = await new Response(response.body?.pipeThrough(counter)).arrayBuffer().catch(() => undefined);
+  if (!bytes) throw new Error(NO_NETWORK);
+
+  try {
+    return unzipSync(new Uint8Array(bytes));
+  } catch {
+    throw new Error(`${url.pathname} arrived damaged. Try again, or tell the site’s host`);
+  }
+}
+
+/**
+ * Returns the package's name and its files.
+ * @param {Request} request
+ * @param {Files} archive
+ */
+function assemble(request, archive) {
+  /** @type {Catalogue} */
+  const catalogue = JSON.parse(strFromU8(archive["catalogue.json"]));
+  const plan = "units" in request ? ownPlan(request, catalogue) : readyMadePlan(request, catalogue);
+
+  /** @type {Files} */
+  const shared = {};
+  for (const path of [...catalogue.commonFiles, ...plan.files]) shared[path] = archive[path];
+  for (const [path, text] of Object.entries(plan.ownFiles)) shared[path] = strToU8(text);
+  const sharedPaths = Object.keys(shared).sort();
+
+  const { name, text } = manifest(plan, request.standard, sharedPaths);
+  const files = { [name]: strToU8(text), ...shared };
+  const template = strFromU8(archive["course.html"]);
+  const siteStyle = sharedPaths.find((path) => SITE_STYLE.test(path)) ?? "";
+  for (const item of plan.items) files[launchFile(item)] = strToU8(launchPage(template, siteStyle, request.standard, item));
+  return { name: plan.name, files };
+}
+
+/**
+ * Returns the page that the LMS opens for an item. A lecturer's text goes in only through the DOM, and so stays text.
+ * @param {string} template
+ * @param {string} siteStyle The path of the site's style sheet.
+ * @param {string} standard
+ * @param {Item} item
+ */
+function launchPage(template, siteStyle, standard, { data }) {
+  const page = new DOMParser().parseFromString(template, "text/html");
+  const find = (/** @type {string} */ selector) => /** @type {Element} */ (page.querySelector(selector));
+
+  // SCORM talks to an object in a parent window, whereas cmi5 sends requests to an endpoint given at launch.
+  const policy = /** @type {HTMLMetaElement} */ (find("[http-equiv=Content-Security-Policy]"));
+  if (standard === "cmi5") policy.content = policy.content.replace("connect-src 'none'", "connect-src https: http:");
+
+  page.title = `${data.title} · Faultline`;
+  find("h1").textContent = data.title;
+  find("#site-style").setAttribute("href", siteStyle);
+  find("#course").textContent = JSON.stringify({ standard, ...data }).replaceAll("<", "\\u003c");
+  return `<!doctype html>\n${page.documentElement.outerHTML}\n`;
 }

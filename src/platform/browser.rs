@@ -6,6 +6,7 @@
 use std::cell::RefCell;
 
 use gloo::timers::callback::Timeout;
+use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, Document, Element, HtmlAnchorElement, HtmlElement, Node, Url, Window};
@@ -436,9 +437,23 @@ pub async fn convert_with_script(name: &str, file: &Blob) -> Option<String> {
 /// # Errors
 /// Returns the message of the script's error.
 pub async fn ask_script(name: &str, request: &str) -> Result<String, String> {
+    ask_script_with_progress(name, request, |_| ()).await
+}
+
+/// Works like [`ask_script`]. Until it answers, the script may call `on_progress` with a share from 0 to 1.
+pub async fn ask_script_with_progress(
+    name: &str,
+    request: &str,
+    on_progress: impl Fn(f64) + 'static,
+) -> Result<String, String> {
+    let on_progress = Closure::<dyn Fn(f64)>::new(on_progress);
     let promise = js_sys::Promise::new(&mut |resolve, reject| {
-        let values: [(&str, JsValue); 3] =
-            [("request", request.into()), ("resolve", resolve.into()), ("reject", reject.into())];
+        let values: [(&str, JsValue); 4] = [
+            ("request", request.into()),
+            ("onProgress", on_progress.as_ref().clone()),
+            ("resolve", resolve.into()),
+            ("reject", reject.into()),
+        ];
         dispatch(name, values.into_iter());
     });
     let message =

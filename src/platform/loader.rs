@@ -275,32 +275,6 @@ async fn is_release_outdated() -> bool {
     page.contains("data-release=") && !page.contains(&format!("data-release=\"{current}\""))
 }
 
-/// Returns whether the host says that it lacks the file at `url`. Until it has answered, the file counts as present.
-#[hook]
-pub fn use_is_missing(url: Option<String>) -> bool {
-    let missing_url = use_state_eq(|| None);
-    let setter = missing_url.setter();
-    use_effect_with(url.clone(), move |url| {
-        let Some(url) = url.clone() else { return };
-        spawn_local(async move {
-            if host_has(&url).await == Some(false) {
-                setter.set(Some(url));
-            }
-        });
-    });
-    url.is_some() && *missing_url == url
-}
-
-/// Asks for a file's headers. Returns `None` if the host cannot be reached.
-async fn host_has(url: &str) -> Option<bool> {
-    const NOT_FOUND: u16 = 404;
-    let options = RequestInit::new();
-    options.set_method("HEAD");
-    let request = web_sys::window()?.fetch_with_str_and_init(url, &options);
-    let response: Response = JsFuture::from(request).await.ok()?.unchecked_into();
-    Some(response.status() != NOT_FOUND)
-}
-
 /// Fetches this page's current HTML from the host.
 async fn fetch_page() -> Option<String> {
     let window = web_sys::window()?;

@@ -1,35 +1,14 @@
-//! The course listing from which xtask builds one LMS package per topic.
+//! The listing of the topics and challenges that an LMS package can contain, as JSON.
 //!
-//! ```text
-//! topic   cap    CAP and consistency    What must be given up …
-//! step    lab    labs/cap/              CAP
-//! step    read   topics/cap/            CAP and consistency
-//! step    cards  cards/cap/             Cards: CAP and consistency
-//! also    labs/quorum/
-//! chunk   studying
-//! words   concept-cap.bin
-//! card    eventual-which-value          marked
-//! ```
+//! xtask turns each course's `needs` into a list of files, and `static/package.js` reads the rest. A challenge is a
+//! course with one step and one card, which counts as known once the page reports the challenge solved.
 //!
-//! Each protocol editor challenge is also a course, with one step and one card. The card counts as known once the page
-//! reports the challenge solved.
-//!
-//! ```text
-//! challenge   wait-for-two   Synchronous replication   Ana writes to server A …
-//! step        task           write/         Synchronous replication
-//! card        wait-for-two   marked
-//! ```
-//!
-//! Each line is a tab-separated record. This is all that xtask knows about the course content. `step` lines are the
-//! pages that the student goes through, and `also` lines are pages that the text or a lab's buttons link to.
-//! `chunk` lines name the code that those pages may load. A card is either marked automatically (`marked`) or
-//! self-assessed (`told`).
-//!
-//! Other topics that the text mentions are not included, since they have their own packages.
+//! Other topics that a topic's text mentions are not included, since they have their own packages.
 
 use std::collections::BTreeSet;
 
 use faultline_script::challenges::{CHALLENGES, Challenge};
+use serde::Serialize;
 
 use crate::app::chunks::Chunk;
 use crate::content::{self, CardKind, TextBundle, Topic};
@@ -41,23 +20,75 @@ use crate::platform::route::Route;
 /// The labs that offer "Open this run as a history".
 const LABS_WITH_HISTORIES: [&str; 6] = ["cap", "families", "multi_leader", "quorum", "raft", "single_leader"];
 
+/// A topic or a challenge.
+#[derive(Serialize)]
+struct Course {
+    /// `topic` or `challenge`.
+    subject: &'static str,
+    id: &'static str,
+    title: &'static str,
+    /// The question that the course answers.
+    question: &'static str,
+    /// The pages that the student works through, in order.
+    steps: Vec<Step>,
+    /// The paths of the other pages that the text or a lab's buttons link to.
+    also: Vec<String>,
+    /// Each card's id, and whether the app marks the answer. Otherwise students mark themselves.
+    cards: Vec<(String, bool)>,
+    needs: Needs,
+}
+
+#[derive(Serialize)]
+struct Step {
+    /// `lab`, `read`, `cards` or `task`.
+    kind: &'static str,
+    path: String,
+    title: String,
+}
+
+/// What a course's package must contain.
+#[derive(Serialize)]
+struct Needs {
+    pages: Vec<String>,
+    /// The chunks of those pages, and the shared chunks that they may load.
+    chunks: BTreeSet<&'static str>,
+    /// The file names of the content bundles that they fetch.
+    bundles: Vec<String>,
+}
+
+impl Needs {
+    fn new(routes: &[Route], bundles: Vec<String>) -> Needs {
+        let chunks = routes.iter().map(Chunk::for_route);
+        Needs {
+            pages: routes.iter().map(Route::path).collect(),
+            chunks: chunks.flat_map(|chunk| chunk.shared_chunks().chain([chunk.name()])).collect(),
+            bundles,
+        }
+    }
+}
+
 /// Returns the listing for all published topics in the course's order, followed by all challenges.
 pub fn listing() -> String {
-    course_path::topics().map(topic_course).chain(CHALLENGES.iter().map(challenge_course)).collect()
+    let topics = course_path::topics().map(topic_course);
+    let courses: Vec<Course> = topics.chain(CHALLENGES.iter().map(challenge_course)).collect();
+    serde_json::to_string(&courses).expect("a course has no map with keys other than strings")
 }
 
-fn challenge_course(challenge: &Challenge) -> String {
-    let Challenge { name, title, question, .. } = challenge;
-    [
-        line(&["challenge", name, title, question]),
-        chunk_lines([&Route::ProtocolEditor]),
-        line(&["step", "task", &Route::ProtocolEditor.path(), title]),
-        line(&["card", name, "marked"]),
-    ]
-    .concat()
+fn challenge_course(challenge: &Challenge) -> Course {
+    let editor = Route::ProtocolEditor;
+    Course {
+        subject: "challenge",
+        id: challenge.name,
+        title: challenge.title,
+        question: challenge.question,
+        steps: vec![Step { kind: "task", path: editor.path(), title: challenge.title.to_owned() }],
+        also: Vec::new(),
+        cards: vec![(challenge.name.to_owned(), true)],
+        needs: Needs::new(&[editor], Vec::new()),
+    }
 }
 
-fn topic_course(topic: &'static Topic) -> String {
+fn topic_course(topic: &'static Topic) -> Course {
     let own_labs: Vec<Route> = topic.labs.iter().filter_map(|id| content::lab(id)).map(Route::Lab).collect();
     let mut steps: Vec<_> = own_labs.iter().map(|lab| ("lab", lab.clone())).collect();
     steps.push(("read", Route::Topic(topic)));
@@ -66,41 +97,27 @@ fn topic_course(topic: &'static Topic) -> String {
     let all_labs = with_button_targets([own_labs.clone(), linked_labs(topic)].concat());
     let other_labs = all_labs.iter().filter(|lab| !own_labs.contains(lab)).cloned();
     let linked: Vec<Route> = other_labs.chain([Route::Glossary]).collect();
+    let pages: Vec<Route> = steps.iter().map(|(_, route)| route).chain(&linked).cloned().collect();
+    let cards = TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards);
 
-    let mut lines = line(&["topic", topic.id, topic.title, content::outline(topic).question]);
-    for (kind, route) in &steps {
-        lines += &line(&["step", kind, &route.path(), &route.title()]);
+    Course {
+        subject: "topic",
+        id: topic.id,
+        title: topic.title,
+        question: content::outline(topic).question,
+        steps: steps.into_iter().map(|(kind, route)| Step { kind, path: route.path(), title: route.title() }).collect(),
+        also: linked.iter().map(Route::path).collect(),
+        cards: cards.iter().map(|card| (card.id.to_string(), card.kind != CardKind::Recall)).collect(),
+        needs: Needs::new(&pages, bundle_files(topic, &all_labs)),
     }
-    for route in &linked {
-        lines += &line(&["also", &route.path()]);
-    }
-    lines += &chunk_lines(steps.iter().map(|(_, route)| route).chain(&linked));
-    lines += &words_lines(topic, &all_labs);
-    lines + &card_lines(topic)
 }
 
 /// Lists a topic's text bundles, and the exercises and embed options of each of `labs`.
-fn words_lines(topic: &'static Topic, labs: &[Route]) -> String {
+fn bundle_files(topic: &'static Topic, labs: &[Route]) -> Vec<String> {
     let bundles = topic_bundles(topic).map(|bundle| format!("{}.bin", bundle.name()));
     let labs = content::LABS.iter().filter(|lab| labs.contains(&Route::Lab(lab)));
     let lab_files = labs.flat_map(|lab| [content::exercises_file(lab.id), format!("lab-{}.txt", lab.id)]);
-    bundles.into_iter().chain(lab_files).map(|file| line(&["words", &file])).collect()
-}
-
-fn card_lines(topic: &'static Topic) -> String {
-    let mut lines = String::new();
-    for card in TextBundle::Cards(topic).texts().map_or(&[][..], |texts| &texts.cards) {
-        let marking = if card.kind == CardKind::Recall { "told" } else { "marked" };
-        lines += &line(&["card", &card.id, marking]);
-    }
-    lines
-}
-
-/// Lists the chunks of some pages, and the shared chunks that they may load.
-fn chunk_lines<'a>(routes: impl IntoIterator<Item = &'a Route>) -> String {
-    let chunks = routes.into_iter().map(Chunk::for_route);
-    let names: BTreeSet<&str> = chunks.flat_map(|chunk| chunk.shared_chunks().chain([chunk.name()])).collect();
-    names.into_iter().map(|name| line(&["chunk", name])).collect()
+    bundles.into_iter().chain(lab_files).collect()
 }
 
 fn topic_bundles(topic: &'static Topic) -> [TextBundle; 3] {
@@ -137,37 +154,29 @@ fn with_button_targets(mut labs: Vec<Route>) -> Vec<Route> {
     content::LABS.iter().map(Route::Lab).filter(|lab| labs.contains(lab)).collect()
 }
 
-/// Formats a tab-separated line, replacing tabs and newlines within values.
-fn line(values: &[&str]) -> String {
-    let values: Vec<String> = values.iter().map(|value| value.replace(['\t', '\n'], " ")).collect();
-    format!("{}\n", values.join("\t"))
-}
-
 #[cfg(test)]
 mod tests {
+    use serde_json::{Value, json};
+
     use super::*;
 
-    fn course(id: &str) -> String {
+    fn course(id: &str) -> Course {
         topic_course(content::topic(id).expect("a topic"))
     }
 
     #[test]
     fn a_course_lists_labs_then_lesson_then_cards() {
         let steps: Vec<String> =
-            course("quorums").lines().filter(|line| line.starts_with("step")).map(str::to_owned).collect();
-        let expect = ["lab\tlabs/quorum/", "lab\tlabs/families/", "read\ttopics/quorums/", "cards\tcards/quorums/"];
-        assert_eq!(steps.len(), expect.len(), "{steps:?}");
-        for (step, expect) in steps.iter().zip(expect) {
-            assert!(step.starts_with(&format!("step\t{expect}\t")), "{step}");
-        }
+            course("quorums").steps.iter().map(|step| format!("{} {}", step.kind, step.path)).collect();
+        assert_eq!(steps, ["lab labs/quorum/", "lab labs/families/", "read topics/quorums/", "cards cards/quorums/"]);
     }
 
     #[test]
     fn linked_labs_are_included() {
-        let cap = course("cap");
-        assert!(cap.contains("also\tlabs/quorum/\n") && cap.contains("also\tglossary/\n"), "{cap}");
-        assert!(!cap.contains("also\tlabs/cap/"), "a step is not listed twice");
-        assert!(!course("scaling").contains("labs/cap/"), "its text does not link there");
+        let links_to = |topic: &str, path: &str| course(topic).also.iter().any(|linked| linked == path);
+        assert!(links_to("cap", "labs/quorum/") && links_to("cap", "glossary/"));
+        assert!(!links_to("cap", "labs/cap/"), "a step is not listed twice");
+        assert!(!links_to("scaling", "labs/cap/"), "its text does not link there");
     }
 
     #[test]
@@ -178,10 +187,10 @@ mod tests {
             ("cap", &["history", "single_leader", "raft"]),
             ("consensus", &["history", "single_leader"]),
         ] {
-            let listed = course(topic);
+            let Needs { pages, bundles, .. } = course(topic).needs;
             for lab in labs {
-                let lines = [format!("\t{}", Route::lab(lab).path()), format!("words\tlab-{lab}.txt\n")];
-                assert!(lines.iter().all(|line| listed.contains(line)), "{topic} lacks {lab}");
+                assert!(pages.contains(&Route::lab(lab).path()), "{topic} lacks the page of {lab}");
+                assert!(bundles.contains(&format!("lab-{lab}.txt")), "{topic} lacks the options of {lab}");
             }
         }
         assert!(EXHIBITS.iter().flat_map(|it| it.labs).all(|lab| LABS_WITH_HISTORIES.contains(lab)));
@@ -189,30 +198,34 @@ mod tests {
 
     #[test]
     fn a_course_lists_the_chunks_of_its_pages() {
-        let cap = course("cap");
+        let chunks = course("cap").needs.chunks;
         for chunk in ["reading", "cap", "quorum", "studying", "definition", "real_system"] {
-            assert!(cap.contains(&format!("chunk\t{chunk}\n")), "{chunk}");
+            assert!(chunks.contains(chunk), "{chunk}");
         }
-        assert!(!cap.contains("chunk\tteaching\n"), "{cap}");
+        assert!(!chunks.contains("teaching"), "{chunks:?}");
     }
 
     #[test]
     fn each_challenge_is_a_course_with_a_unique_name() {
         for challenge in &CHALLENGES {
             assert!(content::topic(challenge.name).is_none(), "{}: a topic has the same id", challenge.name);
-            let listed = challenge_course(challenge);
-            assert_eq!(listed.lines().count(), 5);
-            assert!(listed.contains("chunk\tdefinition\nchunk\twriting\n"), "{listed}");
         }
-        assert!(listing().ends_with("step\ttask\twrite/\tRaft\ncard\traft\tmarked\n"));
+
+        let courses: Vec<Value> = serde_json::from_str(&listing()).expect("valid JSON");
+        let expected = json!({
+            "subject": "challenge", "id": "raft", "title": "Raft", "question": CHALLENGES[CHALLENGES.len() - 1].question,
+            "steps": [{ "kind": "task", "path": "write/", "title": "Raft" }], "also": [], "cards": [["raft", true]],
+            "needs": { "pages": ["write/"], "chunks": ["definition", "writing"], "bundles": [] },
+        });
+        assert_eq!(courses.last(), Some(&expected));
     }
 
     #[test]
     fn every_card_is_in_the_course_of_its_topic() {
         for topic in content::published_topics() {
-            let listed = topic_course(topic);
-            assert_eq!(listed.lines().filter(|line| line.starts_with("card\t")).count(), topic.n_cards, "{}", topic.id);
-            assert!(listed.lines().all(|line| !line.contains("\t\t") && !line.ends_with('\t')), "{listed}");
+            let course = topic_course(topic);
+            assert_eq!(course.cards.len(), topic.n_cards, "{}", topic.id);
+            assert!(!course.question.is_empty(), "{}", topic.id);
         }
     }
 }

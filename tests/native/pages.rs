@@ -14,7 +14,6 @@ use faultline::labs;
 use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::route::Route;
 use faultline::ssg::{Options, render};
-use faultline_script::challenges;
 
 use crate::markup::{self, Element};
 use crate::project::{self, TemporaryFolder};
@@ -169,23 +168,8 @@ fn relative_urls_resolve_as_in_a_browser() {
     check("cards/index.html", "../../x", Err("`../../x` leaves the site"));
 }
 
-/// Returns whether the build produces this file as a course package, the single-file site or the licence notices. The
-/// build itself checks that it exists.
-fn is_package(file: &str) -> bool {
-    if ["faultline.html", "LICENSE.txt"].contains(&file) {
-        return true;
-    }
-    let name = file.strip_prefix("packages/faultline-").and_then(|name| name.strip_suffix(".zip"));
-    let Some((standard, topic)) = name.map(|name| name.split_once('-').unwrap_or((name, ""))) else { return false };
-    let is_course =
-        |name| content::topic(name).is_some_and(|topic| topic.is_published) || challenges::by_name(name).is_some();
-    match standard {
-        // The packages with all topics, and with all "Write it yourself" challenges.
-        "scorm12" | "scorm2004" | "cmi5" if ["", "write"].contains(&topic) => true,
-        "scorm12" | "scorm2004" => ["all-topics", "all-challenges"].contains(&topic) || is_course(topic),
-        _ => false,
-    }
-}
+/// The files that only a release build adds. The build itself checks that they exist.
+const DOWNLOADS: [&str; 2] = ["faultline.html", "LICENSE.txt"];
 
 /// Returns the problem with one URL on a page, if any.
 fn url_error(page: &Page, element: &Element, href: &str) -> Option<String> {
@@ -205,7 +189,7 @@ fn url_error(page: &Page, element: &Element, href: &str) -> Option<String> {
         // xtask generates this one, and checks the link when it verifies a development build.
         let is_generated = file == "static/css/labs.css";
         let is_asset = element.name != "a" && (is_content || is_file || is_generated);
-        return (!is_asset && !is_package(&file)).then(|| format!("`{href}` is a broken link"));
+        return (!is_asset && !DOWNLOADS.contains(&file.as_str())).then(|| format!("`{href}` is a broken link"));
     };
     let exists = fragment.as_deref().is_none_or(|fragment| target.ids().any(|id| id == fragment));
     (!exists).then(|| format!("`{href}`: there is no such id on {file}"))

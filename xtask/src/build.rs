@@ -6,7 +6,7 @@
 //!    and [`assets`] gives each file a content-hashed name.
 //! 3. The native `faultline pages` command prerenders every route and writes the content bundles, and
 //!    `faultline-previews` renders the link preview images.
-//! 4. [`precache`] writes the service worker's manifest, and `xtask/release` the SCORM and cmi5 packages and the
+//! 4. [`precache`] writes the service worker's manifest, and `xtask/release` the files for the LMS packages and the
 //!    self-contained HTML file.
 //! 5. [`verify_site`] checks every page, and the finished site replaces `dist/`.
 //!
@@ -27,7 +27,7 @@ use std::{
 
 /// The parent of all intermediate site files, relative to the repository's root.
 pub const WORK_DIR: &str = "target/site";
-/// The directory of the LMS packages, relative to the site's root.
+/// The directory of the files for the LMS packages, relative to the site's root.
 pub const PACKAGES_DIR: &str = "packages";
 /// The whole site in one file, relative to the site's root.
 pub const SINGLE_FILE: &str = "faultline.html";
@@ -67,7 +67,7 @@ pub struct Options {
     pub site_url: Option<String>,
     /// Whether the service worker precaches a release. If not, it clears any existing cache and unregisters.
     pub offline_cache: bool,
-    /// Whether a release includes the LMS packages, which are most of its size.
+    /// Whether a release includes the files for the LMS packages.
     pub lms_packages: bool,
     /// What the About page says about the host.
     pub host: HostDetails,
@@ -114,7 +114,7 @@ impl WorkDir {
 
     /// Returns the file in which the prerenderer lists each course's pages, for the LMS packages.
     pub fn course_listing(&self) -> PathBuf {
-        self.join("courses.txt")
+        self.join("courses.json")
     }
 
     /// Returns the file that has one line per chunk, with its name and its files.
@@ -183,7 +183,7 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     let chunk_list = merge_chunks(options.mode, work)?;
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
-    if !options.lms_packages {
+    if !options.lms_packages || !is_release {
         site.template = hide_links(&site.template, "courses");
     }
 
@@ -196,30 +196,24 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     }
     precache::write(&staging, &options.base_path, options.offline_cache && is_release)?;
 
-    // Pages link to the downloads even when the build omits them.
-    let omitted = build_downloads(options, work)?;
-    verify_site::verify(&staging, &options.base_path, &omitted)?;
+    if is_release {
+        build_downloads(options, work)?;
+    }
+    // Pages link to the single file, although a development bundle is too large for one.
+    let omitted: &[&str] = if is_release { &[] } else { &[SINGLE_FILE] };
+    verify_site::verify(&staging, &options.base_path, omitted)?;
     work.publish(&options.out_dir)
 }
 
-/// Builds the LMS packages and the single file. Returns the paths of those that this build omits.
-fn build_downloads(options: &Options, work: &WorkDir) -> Result<Vec<&'static str>> {
-    // A development bundle is too large to distribute.
-    if options.mode.is_dev() {
-        return Ok(vec![PACKAGES_DIR, SINGLE_FILE]);
-    }
-
-    let mut omitted = Vec::new();
+/// Builds the files for the LMS packages, and the single file.
+fn build_downloads(options: &Options, work: &WorkDir) -> Result<()> {
     if options.lms_packages {
-        shell::progress("Building the LMS packages");
+        shell::progress("Collecting the files for the LMS packages");
         native_tools::release_step("lms", &work.0)?;
-    } else {
-        omitted.push(PACKAGES_DIR);
     }
 
     shell::progress("Building the single-file version");
-    native_tools::release_step("single-file", &work.0)?;
-    Ok(omitted)
+    native_tools::release_step("single-file", &work.0)
 }
 
 /// Marks a page so that `teach.css` hides the links to what the site omits: `courses`, or all `downloads`.

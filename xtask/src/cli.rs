@@ -38,7 +38,7 @@ xflags::xflags! {
             repeated --contact address: String
             /// Web address of the source code, for the About page
             repeated --source-url url: String
-            /// Omit the LMS packages (SCORM, cmi5), which are most of the site's size
+            /// Omit the LMS packages (SCORM, cmi5)
             repeated --no-courses
             /// Disable the offline cache, and clear it in browsers that already have it
             repeated --no-offline

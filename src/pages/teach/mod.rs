@@ -12,6 +12,7 @@ pub mod own;
 pub mod own_course;
 mod own_stories;
 mod own_work;
+pub mod package_maker;
 pub mod packages;
 pub mod share;
 mod story_editor;

@@ -1,13 +1,11 @@
 //! The menus that choose a ready-made LMS package (SCORM or cmi5) to download.
 //!
-//! The build writes the packages next to the pages, and this module must use the same file names.
+//! `static/package-plan.js` tells what a package contains by the suffix of its file name.
 
 use yew::prelude::*;
 
-use crate::platform::loader::use_is_missing;
-use crate::platform::navigation::{Site, use_site};
-use crate::platform::route::Route;
-use crate::platform::{browser, course_path};
+use super::package_maker::use_package_maker;
+use crate::platform::course_path;
 use crate::ui::widgets::{hint, placeholder, select};
 
 /// A packaging standard, as (file name slug, display name).
@@ -22,7 +20,6 @@ const COURSE_NOTE: &str = "The score is the percentage of cards that the student
     because a student can answer a card again after seeing its answer. SCORM reports one score, which Moodle’s \
     default settings put in the gradebook. cmi5 reports a score for each topic once all its cards are answered.";
 pub const CMI5_NOTE: &str = "For Moodle, choose SCORM: its SCORM activity rejects cmi5 packages.";
-const DELETED_NOTE: &str = "This site does not have that package. Its host can add it, or you can make your own above.";
 const TOPIC_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery.";
 const CHALLENGES_NOTE: &str = "The programming challenges under Write. One is solved when we find no run that breaks the \
     student’s program, and the SCORM score is the percentage solved. To set a single challenge, open it and choose “Set \
@@ -64,31 +61,17 @@ impl PackageContents {
         STANDARDS.into_iter().chain(self.cmi5_suffix.map(|_| CMI5)).collect()
     }
 
-    fn file_name(&self, standard: Standard) -> String {
-        let suffix = match self.cmi5_suffix {
+    fn suffix(&self, standard: Standard) -> &str {
+        match self.cmi5_suffix {
             Some(suffix) if standard == CMI5 => suffix,
             _ => &self.scorm_suffix,
-        };
-        format!("faultline-{}{suffix}.zip", standard.0)
+        }
     }
-}
-
-pub fn package_url(site: &Site, file: &str) -> String {
-    format!("{}packages/{file}", site.href(&Route::Home, ""))
-}
-
-/// Returns whether a package has been deleted from the site, as hosts with a small quota do. Pass `None` not to ask yet.
-#[hook]
-pub fn use_is_deleted(file: Option<&str>) -> bool {
-    let site = use_site();
-    // A build without packages says so, and its style sheet hides the links.
-    let is_built_without = browser::has_root_attribute("data-without");
-    use_is_missing(file.filter(|_| !is_built_without).map(|file| package_url(&site, file)))
 }
 
 #[component]
 pub fn PackagePicker() -> Html {
-    let site = use_site();
+    let maker = use_package_maker();
     let chosen_name = use_state(String::new);
     let chosen_slug = use_state(String::new);
 
@@ -99,21 +82,17 @@ pub fn PackagePicker() -> Html {
 
     let names = all.iter().map(|contents| (contents.name.to_owned(), contents.name.to_owned())).collect();
     let formats = standards.iter().map(|(slug, name)| ((*slug).to_owned(), (*name).to_owned())).collect();
-    let file = contents.file_name(standard);
-    let href = package_url(&site, &file);
-    let is_deleted = use_is_deleted(Some(&file));
-    let download = if is_deleted {
-        hint(DELETED_NOTE)
-    } else {
-        html! { <a class="button" {href} download={file}>{ "Download" }<span class="hidden-name">{ " the package" }</span></a> }
-    };
+    let onclick = maker.on_ready_made(standard.0, contents.suffix(standard).to_owned());
 
     html! {
         <>
             { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
             { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
             { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
-            { download }
+            <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>
+                { "Download" }<span class="hidden-name">{ " the package" }</span>
+            </button>
+            { maker.view() }
             <details>
                 <summary>{ "How it is graded" }</summary>
                 { hint(contents.note) }
@@ -128,11 +107,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_menus_offer_the_files_that_the_build_writes() {
+    fn the_menus_offer_the_documented_file_names() {
         let files = |name: &str| {
             let contents =
                 PackageContents::all().into_iter().find(|contents| contents.name == name).expect("a menu entry");
-            contents.standards().into_iter().map(|standard| contents.file_name(standard)).collect::<Vec<_>>().join(" ")
+            let file_name = |standard: Standard| format!("faultline-{}{}.zip", standard.0, contents.suffix(standard));
+            contents.standards().into_iter().map(file_name).collect::<Vec<_>>().join(" ")
         };
         for (name, expected) in [
             (

@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
-use crate::pages::teach::packages::{STANDARDS, package_url, use_is_deleted};
+use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
+use crate::pages::teach::packages::STANDARDS;
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::QUERY_MAX;
 use crate::platform::route::Route;
@@ -51,6 +52,7 @@ impl HomeworkOptions {
 #[component]
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
+    let maker = use_package_maker();
     let options = use_state_eq(HomeworkOptions::default);
 
     let on_question = {
@@ -78,10 +80,6 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let question = options.question.clone().unwrap_or_else(|| challenge.question.to_owned());
     let query = task.to_query();
 
-    let was_opened = use_state_eq(|| false);
-    let first_package = package_file(STANDARDS[0].0, challenge);
-    let has_no_packages = use_is_deleted(was_opened.then_some(&first_package));
-
     let form = html! {
         <div class="homework">
             { paragraph(strings::HOMEWORK_LEAD) }
@@ -97,19 +95,15 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
             } else {
                 { share_actions(&site, query) }
             }
-            <div hidden={has_no_packages}>{ package_links(&site, challenge) }</div>
+            { package_buttons(&maker, challenge) }
         </div>
     };
     html! {
-        <details class="for-teachers" ontoggle={move |_| was_opened.set(true)}>
+        <details class="for-teachers">
             <summary>{ strings::HOMEWORK }</summary>
             { form }
         </details>
     }
-}
-
-fn package_file(standard: &str, challenge: &Challenge) -> String {
-    format!("faultline-{standard}-{}.zip", challenge.name)
 }
 
 /// Renders the guarantees by which the built-in `challenge` can be judged, with the task's selected.
@@ -133,19 +127,21 @@ fn share_actions(site: &Site, query: String) -> Html {
     }
 }
 
-/// Renders the links that download the challenge as an LMS package.
-fn package_links(site: &Site, challenge: &Challenge) -> Html {
+/// Renders the buttons that download the challenge as an LMS package.
+fn package_buttons(maker: &PackageMaker, challenge: &Challenge) -> Html {
     let downloads = STANDARDS.iter().map(|(slug, standard)| {
-        let file = package_file(slug, challenge);
-        let href = package_url(site, &file);
-        html! { <><a {href} download={file}>{ *standard }</a>{ ", " }</> }
+        let onclick = maker.on_ready_made(slug, format!("-{}", challenge.name));
+        html! { <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>{ *standard }</button> }
     });
 
     html! {
-        <p class="courses on-a-host">
-            { strings::PACKAGES }
-            { for downloads }
-            <Link to={Route::OwnCourse}>{ "all challenges" }</Link>{ "." }
-        </p>
+        <div class="courses on-a-host">
+            { paragraph(strings::PACKAGES) }
+            <p class="actions">
+                { for downloads }
+                <Link to={Route::OwnCourse}>{ "Package all challenges" }</Link>
+            </p>
+            { maker.view() }
+        </div>
     }
 }

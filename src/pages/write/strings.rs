@@ -67,7 +67,7 @@ pub const SEARCHED: &str = "The search finds no run that breaks the program.";
 pub const HOMEWORK: &str = "Set it as homework";
 pub const HOMEWORK_LEAD: &str =
     "Adapt the task, and give students the link or embed it in a course page. Both contain the whole task.";
-pub const PACKAGES: &str = "The unchanged challenge, as a course package that reports a score: ";
+pub const PACKAGES: &str = "Download the unchanged challenge as a course package that reports a score:";
 pub const WITH_PROGRAM: &str = "Students start from the program in the editor";
 pub const WITH_RUN: &str = "Their program must also pass the run on display";
 

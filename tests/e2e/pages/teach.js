@@ -1,6 +1,6 @@
 // Page object for the page Your course.
 import { readFileSync } from "node:fs";
-import { unpackFile } from "../support/course.js";
+import { unpackDownload } from "../support/course.js";
 import { expect, open } from "../support/faultline.js";
 
 /**
@@ -18,7 +18,7 @@ export async function saveCards(page, format) {
 }
 
 /**
- * Chooses a ready-made LMS package and returns its file name.
+ * Chooses a ready-made LMS package, and returns the button that downloads it.
  * @param {import("@playwright/test").Page} page
  * @param {string} contents
  * @param {string} format
@@ -28,7 +28,16 @@ export async function choosePackage(page, contents, format) {
   await (await openHandout(page, "LMS package")).getByText("Ready-made packages").click();
   await page.getByRole("combobox", { name: "Contents" }).selectOption({ label: contents });
   await page.getByRole("combobox", { name: "Standard" }).selectOption({ label: format });
-  return page.getByRole("link", { name: "Download the package" }).getAttribute("download");
+  return page.getByRole("button", { name: "Download the package" });
+}
+
+/**
+ * Presses a button that makes a package, and unpacks the download.
+ * @param {import("@playwright/test").Locator} button
+ */
+export async function unpackFrom(button) {
+  const [download] = await Promise.all([button.page().waitForEvent("download"), button.click()]);
+  return unpackDownload(download);
 }
 
 /** Opens the handout whose name starts so, and returns its form. */
@@ -113,7 +122,5 @@ export async function downloadPackage(page, format, score) {
   const form = await openHandout(page, "LMS package");
   if (format) await form.getByRole("combobox", { name: "Format" }).selectOption(format);
   if (score) await form.getByRole("combobox", { name: "Score" }).selectOption(score);
-  const file = page.waitForEvent("download");
-  await form.getByRole("button", { name: "Download package" }).click();
-  return unpackFile(await (await file).path());
+  return unpackFrom(form.getByRole("button", { name: "Download package" }));
 }

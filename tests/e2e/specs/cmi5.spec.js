@@ -9,8 +9,8 @@ const MASTERY = "https://w3id.org/xapi/cmi5/context/extensions/masteryscore";
 let unpacked;
 let cards;
 let store;
-test.beforeAll(() => {
-  unpacked = unpack("faultline-cmi5");
+test.beforeAll(async ({ browser }) => {
+  unpacked = await unpack(browser, "faultline-cmi5");
   cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
 });
 test.afterAll(() => unpacked.remove());

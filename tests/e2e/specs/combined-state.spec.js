@@ -1,4 +1,4 @@
-// The saved state of the combined course packages, tested on the script that a package ships. It needs no browser.
+// The saved state of the combined course packages, tested on the script that a package ships.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -15,8 +15,8 @@ const UNITS = [unit("cap", "a", "foobar", "c"), unit("raft", "d")];
 
 let unpacked;
 let combinedFormat;
-test.beforeAll(async () => {
-  unpacked = unpack("faultline-scorm12-all-topics");
+test.beforeAll(async ({ browser }) => {
+  unpacked = await unpack(browser, "faultline-scorm12-all-topics");
   writeFileSync(join(unpacked.folder, "package.json"), '{ "type": "module" }');
   ({ combinedFormat } = await import(pathToFileURL(join(unpacked.folder, "course/combined-state.js"))));
 });

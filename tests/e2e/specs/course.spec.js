@@ -20,8 +20,8 @@ for (const standard of Object.keys(VERSIONS)) {
     const { status, score, location, time, exit, wrong, finish } = VERSIONS[standard];
     let unpacked;
     let cards;
-    test.beforeAll(() => {
-      unpacked = unpack(`faultline-${standard}-${TOPIC}`);
+    test.beforeAll(async ({ browser }) => {
+      unpacked = await unpack(browser, `faultline-${standard}-${TOPIC}`);
       cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
     });
     test.afterAll(() => unpacked.remove());
@@ -163,7 +163,7 @@ for (const standard of Object.keys(VERSIONS)) {
 test.describe("systems with rules of their own", () => {
   /** Opens the topic in the system that `api` makes; what that was told, by name, and what it refused. */
   async function openIn(page, standard, api) {
-    const unpacked = unpack(`faultline-${standard}-${TOPIC}`);
+    const unpacked = await unpack(page.context().browser(), `faultline-${standard}-${TOPIC}`);
     await withoutSite(page);
     const cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
     const shell = await openInSystem(page, `${unpacked.url}${TOPIC}.html`, { standard, api });
@@ -225,8 +225,8 @@ test.describe("systems with rules of their own", () => {
 test.describe("whatever the course system does", () => {
   let unpacked;
   let cards;
-  test.beforeAll(() => {
-    unpacked = unpack(`faultline-scorm12-${TOPIC}`);
+  test.beforeAll(async ({ browser }) => {
+    unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
   });
   test.afterAll(() => unpacked.remove());
@@ -364,8 +364,8 @@ test.describe("whatever the course system does", () => {
 test.describe("the shell", () => {
   let unpacked;
   let cards;
-  test.beforeAll(() => {
-    unpacked = unpack(`faultline-scorm12-${TOPIC}`);
+  test.beforeAll(async ({ browser }) => {
+    unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
   });
   test.afterAll(() => unpacked.remove());
@@ -435,8 +435,8 @@ test.describe("the shell", () => {
 test.describe("with the pages of the site", () => {
   let unpacked;
   let cards;
-  test.beforeAll(() => {
-    unpacked = unpack(`faultline-scorm12-${TOPIC}`);
+  test.beforeAll(async ({ browser }) => {
+    unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
   });
   test.afterAll(() => unpacked.remove());

@@ -36,8 +36,8 @@ test("the single file offers the same notices as a download", async ({ page }) =
   expect(readFileSync(await (await download).path(), "utf8")).toBe(notices());
 });
 
-test("a course package contains the same notices", () => {
-  const unpacked = unpack("faultline-scorm12-cap");
+test("a course package contains the same notices", async ({ browser }) => {
+  const unpacked = await unpack(browser, "faultline-scorm12-cap");
   expect(unpacked.read("LICENSE.txt")).toBe(notices());
   unpacked.remove();
 });

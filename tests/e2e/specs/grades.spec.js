@@ -1,7 +1,7 @@
 // The grade that Moodle's default settings give for the packages on the page for teachers, over several days.
 import { readFileSync } from "node:fs";
-import { choosePackage } from "../pages/teach.js";
-import { answer, courseOf, tell, unpack, VERSIONS, value, withoutSite } from "../support/course.js";
+import { choosePackage, unpackFrom } from "../pages/teach.js";
+import { answer, courseOf, tell, VERSIONS, value, withoutSite } from "../support/course.js";
 import { expect, STILL, test as base } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
 import { moodleActivity } from "../support/moodle.js";
@@ -10,12 +10,11 @@ import { asPhone } from "../support/page-checks.js";
 const NAMES = { scorm12: "SCORM 1.2", scorm2004: "SCORM 2004" };
 
 const test = base.extend({
-  /** Unpacks the package behind a link on the page for teachers. */
+  /** Downloads and unpacks a ready-made package from the page for teachers. */
   download: async ({ page }, use) => {
     const packages = [];
     await use(async (contents, format) => {
-      const name = await choosePackage(page, contents, format);
-      packages.push(unpack(name.replace(".zip", "")));
+      packages.push(await unpackFrom(await choosePackage(page, contents, format)));
       return packages.at(-1);
     });
     await page.goto("about:blank");

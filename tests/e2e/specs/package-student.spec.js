@@ -143,8 +143,8 @@ test("a story reopens at its step after another topic, and after another visit",
   await expect(story.caption).toHaveText("Which value does Ben get?", STARTS);
 });
 
-test("a problem is listed by its parts, and leads neither to the lab's working nor to other numbers", async ({ page }) => {
-  const topic = unpack("faultline-scorm12-quorums");
+test("a problem is listed by its parts, and leads neither to the lab's working nor to other numbers", async ({ page, browser }) => {
+  const topic = await unpack(browser, "faultline-scorm12-quorums");
   const step = { kind: "lab", title: "N, R and W", page: "labs/quorum/", path: "own/problem-n-r-w/", query: "exam=2" };
   const cards = [["problem-n-r-w-a", true], ["problem-n-r-w-b", true]];
   const problems = { id: "problems", title: "Problems", isOwn: true, steps: [step], also: [step.page], cards };

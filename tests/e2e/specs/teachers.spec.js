@@ -125,10 +125,11 @@ test("a released link to a selection opens the export page, and Back leaves it",
 });
 
 test("the Teach page is short, keeps its anchors, and offers cmi5 only where there is such a package", async ({ page }) => {
-  expect(await choosePackage(page, "The whole course", "cmi5 (xAPI)")).toBe("faultline-cmi5.zip");
+  const button = await choosePackage(page, "The whole course", "cmi5 (xAPI)");
   await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding");
   await expect(page.getByRole("combobox", { name: "Standard" })).toHaveValue("scorm12");
-  await expect(page.getByRole("link", { name: "Download the package" })).toHaveAttribute("href", /scorm12-sharding\.zip$/);
+  const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  expect(download.suggestedFilename()).toBe("faultline-scorm12-sharding.zip");
   await open(page, "teachers/");
   for (const id of ["packages", "one-file", "terms"]) await expect(page.locator(`#${id}`)).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollHeight / innerHeight)).toBeLessThan(2.5);

@@ -9,9 +9,9 @@ function start() { send(others, disk); after(20, start) }
 function message(theirs) { for (const key in theirs) disk[key] = theirs[key] }`;
 
 for (const standard of Object.keys(VERSIONS)) {
-  test(`${standard}: a solved challenge is passed, and its program is kept`, async ({ page }) => {
+  test(`${standard}: a solved challenge is passed, and its program is kept`, async ({ page, browser }) => {
     test.slow();
-    const unpacked = unpack(`faultline-${standard}-${CHALLENGE}`);
+    const unpacked = await unpack(browser, `faultline-${standard}-${CHALLENGE}`);
     const { score, status } = VERSIONS[standard];
     let shell = await openInSystem(page, `${unpacked.url}${CHALLENGE}.html`, { standard });
     const program = () => shell.frameLocator("main iframe").getByRole("textbox", { name: "Program" });

@@ -35,16 +35,33 @@ export const VERSIONS = {
   },
 };
 
-/** Unpacks a package below the server's root: where it is served, and how to remove it. */
-export function unpack(name) {
-  return unpackFile(join(FAULTLINE_SERVER_ROOT, FAULTLINE_NESTED, "packages", `${name}.zip`));
+/** Has the site make the ready-made package with this file stem, and unpacks it. */
+export function unpack(browser, stem) {
+  const [, standard, suffix] = /^faultline-(\w+)(.*)$/.exec(stem);
+  return unpackRequested(browser, { standard, suffix });
 }
 
-/** The same for a package that the browser has made. */
-export function unpackFile(zip) {
+/** Sends the site's script a request as the app does, from a page of its own, and unpacks what that saves. */
+export async function unpackRequested(browser, request) {
+  const root = ORIGIN + (FAULTLINE_NESTED ? `${FAULTLINE_NESTED}/` : "");
+  const page = await browser.newPage({ serviceWorkers: "block" });
+  await page.goto(`${root}about/`);
+  const ask = (request) =>
+    new Promise((resolve, reject) => {
+      document.dispatchEvent(new CustomEvent("faultline-package", { detail: { request, onProgress() {}, resolve, reject } }));
+    });
+  const [download] = await Promise.all([page.waitForEvent("download"), page.evaluate(ask, JSON.stringify({ root, ...request }))]);
+  const unpacked = await unpackDownload(download);
+  await page.close();
+  return unpacked;
+}
+
+/** Unpacks a downloaded package below the server's root: its name, where it is served, and how to remove it. */
+export async function unpackDownload(download) {
   const folder = mkdtempSync(join(FAULTLINE_SERVER_ROOT, "course-"));
-  execFileSync("python3", ["-m", "zipfile", "-e", zip, folder]);
+  execFileSync("python3", ["-m", "zipfile", "-e", await download.path(), folder]);
   return {
+    name: download.suggestedFilename(),
     folder,
     url: `${ORIGIN}${basename(folder)}/`,
     read: (path) => readFileSync(join(folder, path), "utf8"),

@@ -9,7 +9,7 @@ use super::question_list::question_list;
 use super::questions::{ChooseQuestions, use_course_topics};
 use super::state::CourseHandle;
 use crate::content::Topic;
-use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker, use_is_deleted};
+use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
 use crate::study::decks::DecksHandle;
 use crate::study::exam::Askable;
 use crate::study::own::course::HandoutSettings;
@@ -61,12 +61,6 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
     let on_score = course.callback(|course, value| course.change(|course| course.handouts.package_score = value));
     let on_pass = course.callback(|course, value| course.change(|course| course.handouts.package_pass = value));
     let has_repeats = contents.distinct().count() < contents.entries.len();
-
-    // `static/package.js` builds the course's package from this one.
-    let is_base_deleted = use_is_deleted(Some(&format!("faultline-{}.zip", settings.standard)));
-    if is_base_deleted {
-        return hint(NO_PACKAGES);
-    }
 
     html! {
         <>

@@ -1,6 +1,5 @@
 //! The button that saves a course's package, below what that would do to students' marks.
 
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::items::Contents;
@@ -8,13 +7,12 @@ use super::package_change::{PackageChange, next_record, with_marks_kept};
 use super::package_request::{PackageSettings, request};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::state::CourseHandle;
+use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
 use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
 use crate::study::own::course::HandoutSettings;
 use crate::ui::format::pluralise;
 use crate::ui::notice::notice;
-use crate::ui::widgets::{hint, paragraph, status};
+use crate::ui::widgets::{hint, paragraph};
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct PackageDownloadProps {
@@ -29,7 +27,6 @@ pub struct PackageDownloadProps {
 #[component]
 pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
     let PackageDownloadProps { course, contents, settings, is_ready } = props;
-    let root = browser::absolute_url(&use_site().href(&Route::Home, ""));
     let scored = use_memo((contents.clone(), settings.clone(), *is_ready), |(contents, settings, is_ready)| {
         if !is_ready {
             return Vec::new();
@@ -38,22 +35,18 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
     });
     use_first_record(course, &scored);
 
-    let save_status = use_state_eq(String::new);
-    let is_busy = use_state_eq(|| false);
+    let maker = use_package_maker();
     use_effect_with((contents.clone(), settings.clone()), {
-        let save_status = save_status.setter();
-        move |_| save_status.set(String::new())
+        let maker = maker.clone();
+        move |_| maker.clear_message()
     });
 
     let last_record = course.value.handouts.last_package.as_deref().unwrap_or_default();
     let onclick = {
         let props = props.clone();
         let record = next_record(last_record, &scored);
-        let save_status = save_status.setter();
-        let is_busy = is_busy.setter();
-        Callback::from(move |_| {
-            spawn_local(download(props.clone(), root.clone(), record.clone(), save_status.clone(), is_busy.clone()));
-        })
+        let maker = maker.clone();
+        Callback::from(move |_| download(&maker, props.clone(), record.clone()))
     };
 
     let change = if *is_ready { PackageChange::new(last_record, &scored) } else { None };
@@ -62,9 +55,9 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
         <>
             <div hidden={!is_ready}>{ hint(total_note) }</div>
             <div hidden={change.is_none()}>{ for change.map(|change| warning(course, &change)) }</div>
-            <button type="button" class="primary download-package" disabled={!is_ready} aria-disabled={is_busy.to_string()}
-                onclick={(!*is_busy).then_some(onclick)}>{ "Download package" }</button>
-            { status((*save_status).clone()) }
+            <button type="button" class="primary download-package" disabled={!is_ready} {onclick}
+                aria-disabled={maker.is_busy().to_string()}>{ "Download package" }</button>
+            { maker.view() }
         </>
     }
 }
@@ -118,22 +111,8 @@ fn rekeyed_row(course: &CourseHandle, question: &ScoredQuestion) -> Html {
 }
 
 /// Makes and saves the package, and then keeps its `record` in the course.
-async fn download(
-    PackageDownloadProps { course, contents, settings, .. }: PackageDownloadProps,
-    root: String,
-    record: String,
-    save_status: UseStateSetter<String>,
-    is_busy: UseStateSetter<bool>,
-) {
-    save_status.set("Making the package …".to_owned());
-    is_busy.set(true);
-
-    match browser::ask_script("faultline-package", &request(&root, &contents, &settings).to_string()).await {
-        Ok(name) => {
-            course.amend(|course| course.handouts.last_package = Some(record.clone()));
-            save_status.set(format!("Saved as {name}."));
-        }
-        Err(error) => save_status.set(format!("The package could not be made: {error}.")),
-    }
-    is_busy.set(false);
+fn download(maker: &PackageMaker, props: PackageDownloadProps, record: String) {
+    let PackageDownloadProps { course, contents, settings, .. } = props;
+    let request = request(&maker.root_url(), &contents, &settings).to_string();
+    maker.make(request, move || course.amend(|course| course.handouts.last_package = Some(record.clone())));
 }

@@ -1,4 +1,4 @@
-//! Describes a course to `static/package.js`, which makes its LMS package from the site's package of all topics.
+//! Describes a course to `static/package.js`, which makes its LMS package.
 
 use serde_json::{Value, json};
 

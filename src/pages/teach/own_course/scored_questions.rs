@@ -46,7 +46,7 @@ impl PackagedCourse {
         PackagedCourse { contents, chosen }
     }
 
-    /// Lists everything that counts, as `static/package.js` selects it. `questions` are the chosen ones.
+    /// Lists everything that counts, as `static/package-plan.js` selects it. `questions` are the chosen ones.
     pub fn scored(&self, questions: &[Askable]) -> Vec<ScoredQuestion> {
         let mut scored = Vec::new();
         for entry in self.contents.distinct() {

@@ -1,27 +1,21 @@
-//! Builds the LMS packages of a small site, and checks their contents, manifests and reproducibility.
+//! Builds the archive of a small site, and checks its catalogue, contents and reproducibility.
 
 use super::*;
-use ::zip::ZipArchive;
-use std::{
-    collections::BTreeMap,
-    fs,
-    io::{Cursor, Read},
-};
+use serde_json::{Value, json};
+use std::{fs, io::Read};
 use xtask::files::TempDir;
+use zip::ZipArchive;
 
-const LISTING: &str = "topic\tcap\tCAP & <consistency>\tWhat must be given up?\n\
-    step\tread\ttopics/cap/\tCAP\nstep\tlab\tlabs/cap/\tCAP lab\nstep\tcards\tcards/cap/\tCards: 100 %\n\
-    also\tglossary/\nwords\tcards-cap.bin\ncard\twhat-is-c\tmarked\ncard\twhat-is-a\ttold\n\
-    chunk\tcap\nchunk\tstudying\nchunk\tdefinition\n\
-    topic\ttraffic\tTraffic\tWho answers?\nstep\tread\ttopics/traffic/\tTraffic\nwords\tcards-traffic.bin\n\
-    chunk\tdefinition\ncard\tproxy\ttold\n";
+const LISTING: &str = r#"[
+    {"id": "cap", "title": "CAP & <consistency>", "cards": [["what-is-c", true]], "needs": {
+        "pages": ["topics/cap/", "labs/cap/", "cards/cap/", "glossary/"],
+        "chunks": ["cap", "studying", "definition"], "bundles": ["cards-cap.bin"]}},
+    {"id": "traffic", "needs": {"pages": ["topics/traffic/"], "chunks": ["definition"], "bundles": ["cards-traffic.bin"]}}
+]"#;
 
 const CHUNK_LIST: &str = "cap assets/cap.bin\ncap_rest assets/shared.bin assets/cap_rest.bin\n\
                      cap_static assets/shared.bin assets/cap_static.bin\ncap_more assets/cap_more.bin\nquorum_rest assets/q.bin\n\
                      definition assets/definition.bin\nstudying_player assets/player.bin\n";
-
-/// The real template, so that the tests catch an unfilled placeholder.
-const TEMPLATE: &str = include_str!("../../../../static/course/course.html");
 
 fn site() -> TempDir {
     let page = |style: &str| {
@@ -36,7 +30,7 @@ fn site() -> TempDir {
         ("cards/index.html", "<link href=\"../assets/a.css\">".to_owned()),
         ("labs/cap/index.html", page("boot.js")),
         ("labs/quorum/index.html", page("lab.css")),
-        ("glossary/index.html", "<a href=\"../packages/faultline-scorm12-all-topics.zip\">a download</a>".to_owned()),
+        ("glossary/index.html", "<p>".to_owned()),
         ("assets/a.css", "p { background: url(./b.svg) }".to_owned()),
         ("assets/b.svg", "<svg/>".to_owned()),
         ("assets/lab.css", "p{}".to_owned()),
@@ -56,27 +50,17 @@ fn site() -> TempDir {
     TempDir::new(&files)
 }
 
-fn player() -> TempDir {
-    TempDir::new(&[
-        ("course.html", TEMPLATE),
-        ("course.js", "import \"./lms.js\";"),
-        ("lms.js", ""),
-        ("course.css", "p{}"),
-    ])
+fn archive_of(site: &TempDir) -> Result<Vec<u8>> {
+    let player = TempDir::new(&[("course.html", "<html>"), ("course.js", ""), ("course.css", "p{}")]);
+    let listing = TempDir::new(&[("courses.json", LISTING)]);
+    write(&site.0, &player.0, &listing.0.join("courses.json"), CHUNK_LIST)?;
+    files::read(&site.0.join("packages/files.zip"))
 }
 
-/// Returns the small site's packages by file name.
-fn packages() -> BTreeMap<String, Vec<u8>> {
-    let (site, player, listing) = (site(), player(), TempDir::new(&[("courses.txt", LISTING)]));
-    write(&site.0, &player.0, &listing.0.join("courses.txt"), CHUNK_LIST).expect("the site can be packed");
-    let dir = site.0.join(PACKAGES_DIR);
-    let names = files::list(&dir).expect("the packages can be listed");
-    names.into_iter().map(|name| (name.clone(), fs::read(dir.join(name)).expect("a package"))).collect()
-}
-
-/// Returns a package's file contents by path.
-fn entries(package: &[u8]) -> BTreeMap<String, String> {
-    let mut archive = ZipArchive::new(Cursor::new(package)).expect("an archive");
+/// Returns the file contents of the small site's archive, by path.
+fn entries() -> BTreeMap<String, String> {
+    let bytes = archive_of(&site()).expect("the site can be packed");
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).expect("an archive");
     let mut entries = BTreeMap::new();
     for index in 0..archive.len() {
         let mut entry = archive.by_index(index).expect("an entry");
@@ -88,34 +72,13 @@ fn entries(package: &[u8]) -> BTreeMap<String, String> {
     entries
 }
 
-#[test]
-fn builds_scorm_packages_per_topic_and_a_complete_package_per_standard() {
-    let names: Vec<String> = packages().into_keys().collect();
-    let expected = [
-        "faultline-cmi5.zip",
-        "faultline-scorm12-all-topics.zip",
-        "faultline-scorm12-cap.zip",
-        "faultline-scorm12-traffic.zip",
-        "faultline-scorm12.zip",
-        "faultline-scorm2004-all-topics.zip",
-        "faultline-scorm2004-cap.zip",
-        "faultline-scorm2004-traffic.zip",
-        "faultline-scorm2004.zip",
-    ];
-    assert_eq!(names, expected);
+fn catalogue() -> Value {
+    serde_json::from_str(&entries()["catalogue.json"]).expect("valid JSON")
 }
 
 #[test]
-fn a_package_contains_exactly_the_files_of_its_topic() {
-    let packages = packages();
-    let paths: Vec<String> = entries(&packages["faultline-scorm12-cap.zip"]).into_keys().collect();
-    let expected = [
-        "LICENSE.txt",
-        "cap.html",
-        "course/course.css",
-        "course/course.js",
-        "course/lms.js",
-        "imsmanifest.xml",
+fn the_catalogue_has_a_topics_details_and_exactly_its_files() {
+    let files = [
         "site/assets/a.css",
         "site/assets/b.svg",
         "site/assets/boot.js",
@@ -134,150 +97,41 @@ fn a_package_contains_exactly_the_files_of_its_topic() {
         "site/labs/cap/index.html",
         "site/topics/cap/index.html",
     ];
-    assert_eq!(paths, expected);
-    let complete = entries(&packages["faultline-scorm12.zip"]);
-    assert!(complete.contains_key("cap.html") && complete.contains_key("traffic.html"));
-    assert!(complete.contains_key("site/cards/index.html"), "a lecturer's deck needs it");
-    assert!(!complete.contains_key("site/labs/quorum/index.html"), "no topic links to it");
+    let expected =
+        json!({ "id": "cap", "title": "CAP & <consistency>", "cards": [["what-is-c", true]], "files": files });
+    assert_eq!(catalogue()["courses"][0], expected);
 }
 
 #[test]
-fn every_package_contains_the_licence_notices() {
-    for (name, bytes) in packages() {
-        assert_eq!(entries(&bytes).get("LICENSE.txt").map(String::as_str), Some("MIT License"), "{name}");
-    }
-}
-
-/// An LMS matches a new upload to the students' saved state by these identifiers.
-#[test]
-fn itemised_packages_keep_their_identifiers_and_a_combined_package_has_one_item() {
-    let packages = packages();
-    let identifiers = |name: &str| -> Vec<String> {
-        let text = entries(&packages[name]).remove("imsmanifest.xml").expect("a manifest");
-        let manifest = roxmltree::Document::parse(&text).expect("well-formed XML");
-        let nodes =
-            manifest.descendants().filter(|node| node.has_local_name("manifest") || node.has_local_name("item"));
-        nodes.filter_map(|node| node.attribute("identifier")).map(str::to_owned).collect()
-    };
-    assert_eq!(identifiers("faultline-scorm12.zip"), ["faultline", "item-cap", "item-traffic"]);
-    assert_eq!(identifiers("faultline-scorm12-cap.zip"), ["faultline-cap", "item-cap"]);
-    assert_eq!(identifiers("faultline-scorm12-all-topics.zip"), ["faultline-all-topics", "item-all-topics"]);
+fn the_catalogue_lists_the_player_the_licence_notices_and_the_page_for_decks() {
+    let catalogue = catalogue();
+    assert_eq!(catalogue["commonFiles"], json!(["LICENSE.txt", "course/course.css", "course/course.js"]));
+    assert_eq!(catalogue["deckFiles"], json!(["site/assets/a.css", "site/assets/b.svg", "site/cards/index.html"]));
 }
 
 #[test]
-fn packages_are_reproducible() {
-    assert!(packages() == packages());
-}
+fn the_archive_has_exactly_the_template_and_the_listed_files() {
+    let catalogue = catalogue();
+    let courses = &catalogue["courses"];
+    let lists = [&catalogue["commonFiles"], &catalogue["deckFiles"], &courses[0]["files"], &courses[1]["files"]];
+    let listed = lists.into_iter().filter_map(Value::as_array).flatten().filter_map(Value::as_str);
+    let expected: BTreeSet<&str> = listed.chain(["catalogue.json", "course.html"]).collect();
 
-/// Returns the paths that a manifest lists.
-fn listed_files(manifest: &roxmltree::Document) -> BTreeSet<String> {
-    let elements = |name: &'static str| manifest.descendants().filter(move |node| node.tag_name().name() == name);
-    let files = elements("file").filter_map(|node| node.attribute("href")).map(str::to_owned);
-    files.chain(elements("url").filter_map(|node| node.text()).map(str::to_owned)).collect()
-}
-
-#[test]
-fn manifests_are_well_formed_and_list_exactly_the_packaged_files() {
-    for (name, bytes) in packages() {
-        let entries = entries(&bytes);
-        let file = if name.contains("cmi5") { "cmi5.xml" } else { "imsmanifest.xml" };
-        let manifest = roxmltree::Document::parse(&entries[file]).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let mut expected: BTreeSet<String> = entries.keys().filter(|path| *path != file).cloned().collect();
-        if name.contains("cmi5") {
-            expected.retain(|path| path.ends_with(".html") && !path.contains('/')); // cmi5 lists only the launch pages
-        }
-        assert_eq!(listed_files(&manifest), expected, "{name}");
-    }
+    let entries = entries();
+    assert_eq!(entries.keys().map(String::as_str).collect::<BTreeSet<_>>(), expected);
+    assert_eq!(entries["LICENSE.txt"], "MIT License");
+    assert!(!entries.contains_key("site/labs/quorum/index.html"), "no topic links to it");
 }
 
 #[test]
-fn manifests_declare_every_identifier_they_use() {
-    for (name, bytes) in packages().into_iter().filter(|(name, _)| !name.contains("cmi5")) {
-        let text = entries(&bytes).remove("imsmanifest.xml").expect("a manifest");
-        let manifest = roxmltree::Document::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let values_of = |attribute: &str| -> Vec<String> {
-            manifest.descendants().filter_map(|node| node.attribute(attribute)).map(str::to_owned).collect()
-        };
-        let declared = values_of("identifier");
-        assert_eq!(declared.iter().collect::<BTreeSet<_>>().len(), declared.len(), "{name}: duplicate identifier");
-        let used = [values_of("identifierref"), values_of("default")].concat();
-        assert!(used.len() >= 3 && used.iter().all(|id| declared.contains(id)), "{name}: {used:?}");
-        let title = manifest.descendants().find(|node| node.has_local_name("item")).and_then(|item| item.first_title());
-        let expected = match &name {
-            name if name.ends_with("-traffic.zip") => "Traffic",
-            name if name.ends_with("-all-topics.zip") => "The whole course",
-            _ => "CAP & <consistency>",
-        };
-        assert_eq!(title.as_deref(), Some(expected), "{name}");
-    }
-}
-
-/// XML node queries that ignore namespaces.
-trait NodeExt {
-    fn has_local_name(&self, name: &str) -> bool;
-    fn first_title(&self) -> Option<String>;
-}
-
-impl NodeExt for roxmltree::Node<'_, '_> {
-    fn has_local_name(&self, name: &str) -> bool {
-        self.tag_name().name() == name
-    }
-
-    fn first_title(&self) -> Option<String> {
-        let title = self.children().find(|node| node.has_local_name("title"))?;
-        title.text().map(str::to_owned)
-    }
-}
-
-#[test]
-fn launch_pages_obey_the_csp_and_load_only_packaged_files() {
-    for (name, bytes) in packages() {
-        let entries = entries(&bytes);
-        for (path, page) in entries.iter().filter(|(path, _)| path.ends_with(".html") && !path.contains('/')) {
-            let tags = faultline_strict_html::parse(page).expect("well-formed HTML");
-            let policy = tags.iter().find_map(|tag| tag.get("http-equiv").and(tag.get("content"))).expect("a policy");
-            assert!(policy.starts_with("default-src 'none'; script-src 'self';"), "{policy}");
-            assert_eq!(policy.contains("connect-src 'none'"), !name.contains("cmi5"), "{name}: {policy}");
-            for tag in &tags {
-                let target = tag.get("src").or_else(|| tag.get("href").filter(|_| tag.name == "link"));
-                assert!(target.is_none_or(|target| entries.contains_key(target)), "{path}: {target:?}");
-                let is_data = tag.get("type") == Some("application/json");
-                assert!(tag.name != "script" || is_data || tag.text.is_empty(), "{path}: an inline script");
-                assert!(tag.attributes.iter().all(|(name, _)| *name != "style" && !name.starts_with("on")), "{path}");
-            }
-        }
-    }
-}
-
-#[test]
-fn launch_data_cannot_close_its_script_element() {
-    let courses = listing::parse(LISTING).expect("a list");
-    let text = launch_data(Standard::Scorm12, &Item::from_course(&courses[0]));
-    assert!(!text.contains('<') && !text.contains('%'), "{text}");
-    let start =
-        r#"{"standard":"scorm12","id":"cap","title":"CAP \u0026 \u003cconsistency\u003e","steps":[{"kind":"read","#;
-    assert!(text.starts_with(start), "{text}");
-    assert!(text.ends_with(r#""also":["glossary/"],"cards":[["what-is-c",true],["what-is-a",false]]}"#), "{text}");
-    assert_eq!(json_string("a\"\\\n</script>\u{2028}ä"), r#""a\"\\\u000a\u003c/script\u003e\u2028ä""#);
-}
-
-#[test]
-fn an_invalid_listing_is_rejected_with_its_line_number() {
-    let check = |text: &str, expected: &str| {
-        let error = listing::parse(text).expect_err(expected).to_string();
-        assert!(error.contains(expected), "{error}");
-    };
-    check("", "is empty");
-    check("card\tx\ttold\n", "line 1");
-    check("topic\ta\tA\tA?\nnonsense\n", "line 2: `nonsense`");
+fn the_archive_is_reproducible() {
+    assert!(archive_of(&site()).unwrap() == archive_of(&site()).unwrap());
 }
 
 #[test]
 fn a_missing_content_bundle_is_an_error() {
-    let (site, player) = (site(), player());
+    let site = site();
     fs::remove_file(site.0.join("assets/words-1/cards-cap.bin")).unwrap();
-    let listing = TempDir::new(&[("courses.txt", LISTING)]);
-    let error =
-        write(&site.0, &player.0, &listing.0.join("courses.txt"), CHUNK_LIST).expect_err("a content bundle is missing");
-    assert!(format!("{error:#}").contains("content bundles are missing for cap"), "{error:#}");
+    let error = archive_of(&site).expect_err("a content bundle is missing");
+    assert!(error.to_string().contains("content bundles are missing for cap"), "{error}");
 }

@@ -23,12 +23,15 @@ const FULL = "The course system has no room for all your answers. The rest are k
 const REVIEW =
   "You are looking back: nothing that you do here is reported or kept. To improve your score, go back to your course " +
   "and start a new attempt.";
+const PREVIEW =
+  "This is a preview: nothing that you do here is reported or kept. For your answers to count, go back to your course " +
+  "and enter the activity.";
 
 export class Reporter {
   #course;
   #format;
   #link = null;
-  #isQuiet = false; // a look back: the session is opened and ended, and nothing is told
+  #isQuiet = false; // a look back or a preview: the session is opened and ended, and nothing is told
   #key = null; // where the browser keeps the state
   #answers = []; // that are not told yet
   #isLate = false; // whether answers of an earlier visit are not told yet
@@ -61,7 +64,7 @@ export class Reporter {
       if (known.isOver) this.#link = null;
       if (known.isQuiet) {
         this.#isQuiet = true;
-        return { state, rules, wayBack, said: REVIEW };
+        return { state, rules, wayBack, said: known.isPreview ? PREVIEW : REVIEW };
       }
       if (known.isOver) this.#on_trouble(OVER);
       return { state: this.#join(known.learner, state), rules, wayBack, said: "", isKept: !known.isOver };

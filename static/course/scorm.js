@@ -180,14 +180,20 @@ class Session {
     const { names, calls, mastery } = this.#version;
     this.#call(calls.start, "");
     this.#isOpen = true;
+    const mode = this.#get(names.mode);
     const known = {
       learner: this.#get(names.learner),
       kept: this.#get("cmi.suspend_data"),
       launch: this.#get(names.launch),
       mastery: mastery(this.#get(names.mastery)),
-      isQuiet: !["", "normal"].includes(this.#get(names.mode)),
+      isQuiet: !["", "normal"].includes(mode),
+      isPreview: mode === "browse",
     };
-    this.#wasComplete = this.#get(names.status) === "completed";
+    const status = this.#get(names.status);
+    this.#wasComplete = status === "completed";
+    // Moodle completes a SCORM 1.2 item that ends as "not attempted", even in a preview.
+    const isUnattempted = this.#version === SCORM_12 && ["", "not attempted"].includes(status);
+    if (known.isPreview && isUnattempted) safely(() => this.#set(names.status, "browsed"));
     if (!known.isQuiet) this.#set(names.exit, "suspend"); // whatever ends the session, the next one goes on from here
     return known;
   }

@@ -76,6 +76,7 @@ class Session {
       launch: launch?.launchParameters ?? "",
       mastery: this.#mastery === "" ? "" : Number(this.#mastery) * 100,
       isQuiet: Boolean(launch?.launchMode) && launch.launchMode !== "Normal",
+      isPreview: launch?.launchMode === "Browse",
       wayBack: webAddress(launch?.returnURL),
     };
     this.#isOpen = true;

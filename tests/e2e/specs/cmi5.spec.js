@@ -209,15 +209,17 @@ test("statements that a store refuses are told later, in their order", async ({ 
   await expect.poll(() => store.state).toContain(`${cards[1]}+,${cards[0]}+`);
 });
 
-test("a look back says nothing but that it was there", async ({ page }) => {
-  store = await openStore({ data: { launchMode: "Review" } });
-  await withoutSite(page);
-  await page.goto(launch());
-  await expect(page.getByText("You are looking back")).toBeVisible();
-  await answer(page, cards[0], true);
-  await leave(page);
-  expect(store.verbs()).toEqual(["initialized", "terminated"]);
-});
+for (const [launchMode, sentence] of [["Review", "You are looking back"], ["Browse", "This is a preview"]]) {
+  test(`a launch in ${launchMode} mode says nothing but that it was there`, async ({ page }) => {
+    store = await openStore({ data: { launchMode } });
+    await withoutSite(page);
+    await page.goto(launch());
+    await expect(page.getByText(sentence)).toBeVisible();
+    await answer(page, cards[0], true);
+    await leave(page);
+    expect(store.verbs()).toEqual(["initialized", "terminated"]);
+  });
+}
 
 test("a launch without the right to report says so, and the course works", async ({ page, complaints }) => {
   complaints.allow(/\/xapi\/.*401|401.*\/xapi\//);

@@ -67,6 +67,23 @@ for (const standard of Object.keys(VERSIONS)) {
     expect(moodle.grade()).toBe(100);
     await moodle.visit((shell) => expect(shell.getByText("start a new attempt")).toBeVisible());
   });
+
+  test(`${standard}: Preview completes nothing, and the next visit counts`, async ({ page, download }) => {
+    const unpacked = await download("CAP and consistency", NAMES[standard]);
+    const moodle = moodleActivity(page, unpacked, standard);
+    const cards = cardsOf(courseOf(unpacked, "cap"));
+    const answerAll = async (shell) => {
+      await answer(shell, cards, true);
+      await expect(shell.locator("#score")).toContainText(`${cards.length} of ${cards.length} known`);
+    };
+    await withoutSite(page);
+    await moodle.preview(answerAll);
+    expect([moodle.isFinished(), moodle.grade()]).toEqual([false, 0]);
+
+    await moodle.visit(answerAll);
+    await moodle.preview((shell) => expect(shell.getByText("This is a preview")).toBeVisible());
+    expect([moodle.isFinished(), moodle.grade()]).toEqual([true, 100]);
+  });
 }
 
 test("the whole course is graded by all its cards, and resumes at the last topic", async ({ page, download }) => {

@@ -14,6 +14,9 @@ export class Trouble extends Error {}
 const HOPS_MAX = 20;
 /** What a system says that keeps no single answers, which is its right in 1.2. */
 const NOT_KEPT = [401, 402];
+/** SCORM 2004 promises room for this many answers. A system that is full says "general set failure". */
+const INTERACTIONS_PROMISED = 250;
+const SET_FAILURE = 351;
 
 const two = (number) => String(number).padStart(2, "0");
 const hundredths = (seconds) => (Math.round(seconds * 100) / 100).toFixed(2).padStart(5, "0");
@@ -224,7 +227,8 @@ class Session {
     try {
       this.#setAll(this.#version.interaction(answer).map(([name, value]) => [prefix + name, value]));
     } catch (error) {
-      if (!NOT_KEPT.includes(error.code)) throw error;
+      const isFull = error.code === SET_FAILURE && place + 1 >= INTERACTIONS_PROMISED;
+      if (!isFull && !NOT_KEPT.includes(error.code)) throw error;
       this.#keepsAnswers = false;
     }
   }

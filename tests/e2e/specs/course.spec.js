@@ -210,6 +210,21 @@ test.describe("systems with rules of their own", () => {
     expect(values["cmi.interactions.0.learner_response"]).toBe("the_right_choice");
   });
 
+  for (const [room, isFull] of [[250, true], [3, false]]) {
+    test(`a system that refuses answers after ${room} gets the score, ${isFull ? "without" : "with"} a warning`, async ({ page }) => {
+      const api = `${MOODLE}
+        values["cmi.interactions._count"] = ${room};
+        const { SetValue } = window.API_1484_11;
+        window.API_1484_11.SetValue = (name, text) =>
+          name.startsWith("cmi.interactions.") ? ((error = 351), "false") : SetValue(name, text);`;
+      const { shell, cards, system } = await openIn(page, "scorm2004", api);
+      await answer(shell, cards.slice(0, 2), true);
+      await expect(shell.getByText(`2 of ${cards.length} answered`)).toBeVisible();
+      await expect(shell.getByRole("alert")).toBeVisible({ visible: !isFull });
+      expect((await system()).values["cmi.score.raw"]).toBe(percent(2, cards.length));
+    });
+  }
+
   test("a system of SCORM 1.2 that knows no range of scores gets the score and the answers", async ({ page }) => {
     const { shell, cards, system } = await openIn(page, "scorm12", ONLY_REQUIRED);
     await answer(shell, cards[0], true);

@@ -298,6 +298,23 @@ test.describe("whatever the course system does", () => {
     expect(await page.evaluate(() => Object.keys(localStorage))).toEqual([]);
   });
 
+  test("after a refused commit, the page does not claim that the answers are kept in the course", async ({ page }) => {
+    await page.clock.install();
+    await withoutSite(page);
+    const shell = await open(page, { api: faulty('LMSCommit: () => String(Boolean(window.isWell))') });
+    const inCourse = shell.getByText("Your answers are kept in your course.");
+    await answer(shell, cards[0], true);
+    await expect(shell.getByRole("alert")).toContainText("Your answers are kept in this browser.");
+    await expect(inCourse).toBeHidden();
+
+    await page.evaluate(() => (window.isWell = true));
+    await answer(shell, cards[1], true);
+    await expect(shell.getByText(`2 of ${cards.length} answered`)).toBeVisible();
+    await page.clock.runFor(6_000);
+    await expect(shell.getByRole("alert")).toBeHidden();
+    await expect(inCourse).toBeVisible();
+  });
+
   test("a system that does not start leaves the course as it is without one", async ({ page }) => {
     await withoutSite(page);
     const shell = await open(page, { api: faulty('LMSInitialize: () => "false"') });

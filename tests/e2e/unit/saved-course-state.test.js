@@ -36,6 +36,38 @@ for (const [file, format, rest] of [
   });
 }
 
+const CAP = {
+  id: "cap",
+  steps: [{ path: "labs/cap/" }, { path: "cards/cap/" }],
+  cards: [["what-is-c", true], ["what-is-a", true], ["what-is-p", true]],
+};
+const DECK = {
+  id: "deck",
+  isOwn: true,
+  steps: [{ path: "own/deck/" }],
+  cards: [["own-deck--one", true], ["own-deck--two", true], ["own-deck--three", true]],
+};
+
+// In these states, each unit's second card was answered wrongly, and its third has left the package.
+for (const [file, units, itemOf] of [
+  ["course-1-retired.txt", [CAP], ([unit]) => unit],
+  ["course-2-retired.txt", [CAP, DECK], (units) => ({ units })],
+]) {
+  test(`${file} loads whole, and its retired answers count again when their cards return`, () => {
+    const text = readFileSync(new URL(`../../saved/${file}`, import.meta.url), "utf8").trimEnd();
+    const answersTo = (units) => new Map(units.flatMap(({ cards }) => cards.map(([id], n) => [id, n !== 1])));
+    const shortened = units.map((unit) => ({ ...unit, cards: unit.cards.slice(0, 2) }));
+    const { read, write } = stateFormat(itemOf(shortened));
+
+    const state = read(text);
+    assert.deepEqual(state.answers, answersTo(shortened));
+    assert.deepEqual([state.at, state.seen], ["cards/cap/?card=what-is-c", ["labs/cap/"]]);
+    assert.deepEqual(state.places, new Map([["labs/cap/", "step=3"]]));
+    assert.equal(write(state, 4096), text);
+    assert.deepEqual(stateFormat(itemOf(units)).read(text).answers, answersTo(units));
+  });
+}
+
 test("an answer that was saved under a step's number moves to the step's id", () => {
   const story = { ...UNITS[0], isOwn: true, cards: [["b", true, "what-is-a"], ["new", true, null], ["a", true, "what-is-c"]] };
   for (const [file, item] of [["course-1.txt", story], ["course-2.txt", { units: [story] }]]) {

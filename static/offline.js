@@ -30,12 +30,11 @@ export default async function keepAll(button) {
   button.disabled = true;
   said.textContent = "Storing the site …";
   try {
-    await workers.register(new URL("sw.js", new URL(document.documentElement.dataset.root, document.baseURI)));
-    const { active } = await workers.ready;
-    const { port1, port2 } = new MessageChannel();
-    const answer = new Promise((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
-    active.postMessage({ faultline: 1, type: "keep the rest" }, [port2]);
-    if (!(await answer).isWhole) throw new Error("not all files arrived. Try again with a good connection");
+    const registration = await workers.register(new URL("sw.js", new URL(document.documentElement.dataset.root, document.baseURI)));
+    const worker = registration.active ?? registration.waiting ?? registration.installing;
+    // A worker that cannot store its first files is discarded, and never answers.
+    const isWhole = worker && (await Promise.race([keepRest(worker), reaches(worker, "redundant").then(() => false)]));
+    if (!isWhole) throw new Error("not all files arrived. Try again with a good connection");
     said.textContent = "Done. Every lab, text and card works here without a network.";
   } catch (error) {
     said.textContent = "";
@@ -43,6 +42,20 @@ export default async function keepAll(button) {
   } finally {
     button.disabled = false;
   }
+}
+
+/** Asks a worker, once it is active, to store what a first visit leaves out. Returns whether it has all of it. */
+async function keepRest(worker) {
+  await reaches(worker, "activated");
+  const { port1, port2 } = new MessageChannel();
+  const answer = new Promise((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
+  worker.postMessage({ faultline: 1, type: "keep the rest" }, [port2]);
+  return (await answer).isWhole;
+}
+
+/** Waits until a worker is in this state. */
+async function reaches(worker, state) {
+  while (worker.state !== state) await new Promise((resolve) => worker.addEventListener("statechange", resolve, { once: true }));
 }
 
 /** Waits until the page has stood for a while, is looked at, and the browser has nothing else to do. */

@@ -3,6 +3,8 @@
 
 /** No browser keeps this file, so it comes from the host, compressed or not. */
 const PROBE = "./embed.js";
+/** The page without which the service worker stores nothing. */
+const SHELL = "shell.html";
 const NOWHERE = "./no-such-page/";
 /** What a policy of the host must allow; without a word on a kind, `default-src` decides. */
 const NEEDED = {
@@ -64,6 +66,17 @@ function runsPrograms() {
 /** How long a file may be kept, in seconds. */
 const age = (headers) => Number(/max-age=(\d+)/.exec(headers.get("cache-control") ?? "")?.[1] ?? 0);
 
+/** Whether the host sends the shell as the service worker expects it, or null where there is no offline cache. */
+async function isShellUnchanged() {
+  const worker = await (await fetch("./sw.js", { cache: "no-store" })).text();
+  const expected = /"shell\.html":"(\w+)"/.exec(worker)?.[1];
+  if (!expected || !isSecureContext) return null;
+  // The service worker would answer with its own copy, but leaves a request for a range to the host.
+  const shell = await fetch(SHELL, { cache: "no-store", headers: { range: "bytes=0-" } });
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", await shell.arrayBuffer()));
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("").startsWith(expected);
+}
+
 /** Each thing that matters: what it is, what the host says, and what to change, if anything. */
 async function findings(named) {
   const answers = {};
@@ -82,6 +95,8 @@ async function findings(named) {
   const lost = await head(NOWHERE);
   const isKept = age(answers.script.headers) > DAY;
   const isOld = age(answers.page.headers) > DAY;
+  const isUnchanged = await isShellUnchanged();
+  const unchanged = { true: "yes", false: "no, so browsers cannot store or update the site", null: "not checked: no offline cache" };
   return [
     ["Programs (WebAssembly)", runsPrograms() ? "allowed" : "forbidden", !runsPrograms() && POLICY],
     ["Policy of the host", policy || "none: each page has its own", missing.length > 0 && `Allow ${missing.join(", ")}`],
@@ -93,6 +108,7 @@ async function findings(named) {
     ["Keeping assets/", header("script", "cache-control") ?? "not said", !isKept && "Cache-Control: public, max-age=31536000, immutable"],
     ["Keeping pages", header("page", "cache-control") ?? "not said", isOld && "Cache-Control: no-cache"],
     ["A page that is not there", `status ${lost.status}`, lost.status !== 404 && "Answer with status 404 and 404.html"],
+    ["Pages arrive unchanged", unchanged[isUnchanged], isUnchanged === false && "Turn off whatever edits HTML, such as Cloudflare’s Web Analytics"],
     ["Encryption", isSecureContext ? "yes" : "no", !isSecureContext && "Use https, so that browsers keep a copy for times without a network"],
   ];
 }

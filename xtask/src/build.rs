@@ -183,9 +183,7 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     let chunk_list = merge_chunks(options.mode, work)?;
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
-    if !options.lms_packages || !is_release {
-        site.template = hide_links(&site.template, "courses");
-    }
+    site.template = hide_links(&site.template, &omitted_features(options));
 
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
@@ -216,9 +214,19 @@ fn build_downloads(options: &Options, work: &WorkDir) -> Result<()> {
     native_tools::release_step("single-file", &work.0)
 }
 
-/// Marks a page so that `teach.css` hides the links to what the site omits: `courses`, or all `downloads`.
-pub fn hide_links(page: &str, omitted: &str) -> String {
-    page.replacen("<html ", &format!("<html data-without=\"{omitted}\" "), 1)
+/// Returns the names of what a build leaves out, for [`hide_links`].
+fn omitted_features(options: &Options) -> Vec<&'static str> {
+    let features = [("courses", options.lms_packages), ("offline", options.offline_cache)];
+    let omitted = features.into_iter().filter(|(_, is_wanted)| !is_wanted || options.mode.is_dev());
+    omitted.map(|(name, _)| name).collect()
+}
+
+/// Marks a page so that `teach.css` hides what the site omits: `courses`, the `offline` cache, or all `downloads`.
+pub fn hide_links(page: &str, omitted: &[&str]) -> String {
+    if omitted.is_empty() {
+        return page.to_owned();
+    }
+    page.replacen("<html ", &format!("<html data-without=\"{}\" ", omitted.join(" ")), 1)
 }
 
 /// Adds the static files to the wasm bundle, and writes all assets to a new staging directory under hashed names.
@@ -326,6 +334,15 @@ fn render_previews(work: &WorkDir) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_page_names_the_features_that_its_build_omits() {
+        let page = |options: &Options| hide_links("<html lang>", &omitted_features(options));
+        let release = Options::new(Mode::Release);
+        assert_eq!(page(&release), "<html lang>");
+        assert_eq!(page(&Options { offline_cache: false, ..release }), r#"<html data-without="offline" lang>"#);
+        assert_eq!(page(&Options::new(Mode::Development)), r#"<html data-without="courses offline" lang>"#);
+    }
 
     #[test]
     fn the_template_boots_the_app_and_has_only_relative_urls() {

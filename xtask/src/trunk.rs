@@ -39,7 +39,7 @@ pub fn complete_site() -> Result<()> {
 /// The prerendered pages are not used, because their Content Security Policy would block Trunk's live reload.
 fn add_routes_and_content(site: &Path, work: &WorkDir) -> Result<()> {
     let page = files::read_to_string(&site.join("index.html"))?.replace("%DESCRIPTION%", "");
-    let page = build::hide_links(&page, "downloads");
+    let page = build::hide_links(&page, &["downloads"]);
     files::recreate_dir(&work.staging())?;
     build::prerender(&page, "", work, &build::Options::new(Mode::Development))?;
     files::list(&work.staging())?.iter().try_for_each(|path| {

@@ -1,7 +1,7 @@
 //! The tiles of the Teach page: own stories, the own course, class results and offline use.
 //!
 //! The single-file build has no sibling files, so it hides elements with the class `on-a-host`. A site built without
-//! packages hides the class `courses`.
+//! packages hides the class `courses`, and one without an offline cache the class `needs-offline-cache`.
 
 use yew::prelude::*;
 
@@ -84,7 +84,7 @@ const OFFLINE: Tool = Tool {
     id: "one-file",
     class: "on-a-host",
     title: "Teach offline",
-    text: "Get the whole site as one file for a USB stick, or store it in this browser the day before.",
+    text: "Get ready the day before, and the whole site works without a network. It fits in one file on a USB stick.",
     sketch: Sketch {
         view_box: VIEW_BOX,
         paths: &[("paper", "M84 10H216V86H84ZM68 93H232"), ("pen-line", "M150 26V58m-12-12 12 12 12-12M128 70h44")],
@@ -113,7 +113,7 @@ pub fn tools(root: &str) -> Html {
     };
     // `static/offline.js` handles the button and writes the result into the status element.
     let store_button = html! {
-        <span class="take">
+        <span class="take needs-offline-cache">
             <button type="button" class="plain" name="offline">{ "Store in this browser" }</button>
             { " " }
             <span data-announce=""></span>

@@ -7,7 +7,7 @@ test("a host is told which headers would help", async ({ page, site, complaints 
   complaints.allow(/404|wasm-eval/);
   const policy = "default-src 'self'; frame-ancestors 'none'";
   await page.goto(`${await site({ "content-security-policy": policy })}host.html`);
-  await expect(page.getByRole("status")).toHaveText(/^\d+ of 13 things could be better\.$/);
+  await expect(page.getByRole("status")).toHaveText(/^\d+ of 14 things could be better\.$/);
   await expect(change(page, "Programs (WebAssembly)")).toContainText("'wasm-unsafe-eval'");
   await expect(change(page, "Policy of the host")).toHaveText("Allow script-src 'wasm-unsafe-eval', img-src data:, img-src blob:");
   await expect(change(page, "Previews and worksheet pictures")).toContainText("SAMEORIGIN");

@@ -1,5 +1,5 @@
 // The service worker: the whole site without a network, one build of it, and the next one when asked for.
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { labPage } from "../pages/lab.js";
@@ -119,6 +119,43 @@ test("a lecturer stores everything beforehand, and every lab opens without a net
     await labPage(page, lab).waitUntilLoaded();
     await expect(page.getByRole("alert")).toHaveCount(0);
   }
+});
+
+test("storing the site says so if a file does not arrive, and can be tried again", async ({ page, host, complaints }) => {
+  complaints.allow(/is not what the list of the build says|shell\.html|404/);
+  const file = join(host.folder, "shell.html");
+  const shell = readFileSync(file);
+  rmSync(file);
+  await visit(page, `${host.address}teachers/`);
+  const button = page.getByRole("button", { name: "Store in this browser" });
+  await button.click();
+  await expect(page.getByText("not all files arrived")).toBeVisible({ timeout: 30_000 });
+
+  writeFileSync(file, shell);
+  await button.click();
+  await expect(page.getByText("Every lab, text and card works here")).toBeVisible({ timeout: 60_000 });
+});
+
+test("a site without an offline cache does not offer to store itself", async ({ page, host }) => {
+  writeFileSync(join(host.folder, "sw.js"), readFileSync(join(host.folder, "sw.js"), "utf8").replace(/^.*\n/, "const SITE = null;\n"));
+  const file = join(host.folder, "teachers/index.html");
+  writeFileSync(file, readFileSync(file, "utf8").replace("<html ", '<html data-without="courses offline" '));
+  await visit(page, `${host.address}teachers/`);
+  await expect(page.getByRole("link", { name: "Download the file" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Store in this browser" })).toBeHidden();
+});
+
+test("the check of the host notices edited pages, although the browser has a good copy", async ({ page, host, complaints }) => {
+  complaints.allow(/404/);
+  await visitTwice(page, host.address);
+  const finding = page.getByRole("row", { name: "Pages arrive unchanged" }).getByRole("cell");
+  await page.goto(`${host.address}host.html`);
+  await expect(finding).toHaveText(["yes", "✓ nothing"]);
+
+  const file = join(host.folder, "shell.html");
+  writeFileSync(file, `${readFileSync(file, "utf8")}<!-- analytics -->`);
+  await page.reload();
+  await expect(finding).toHaveText([/^no/, /Web Analytics/]);
 });
 
 test("who comes back gets the parts that a first visit leaves out", async ({ page, host }) => {

@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 
 use clap::Parser;
 use faultline::app::{App, AppProps};
-use faultline::content::{self, TextBundle};
+use faultline::content::TextBundle;
 use faultline::labs;
 use faultline::platform::navigation::{BaseUrl, Location};
 use faultline::platform::route::Route;

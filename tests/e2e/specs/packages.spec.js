@@ -142,16 +142,19 @@ test("one key press makes one package, with a progress bar, and the button keeps
 test("a failure says what to do, and the next press tries again", async ({ page, complaints }) => {
   complaints.allow(/files\.zip/);
   const button = await choosePackage(page, "Sharding", "SCORM 2004");
-  for (const [answer, message] of [
+  let answer;
+  await page.route(ARCHIVE, (route) => answer(route));
+  for (const [failure, message] of [
     [(route) => route.abort(), "the network did not answer. Check your connection"],
     [(route) => route.fulfill({ status: 404 }), "the server answered with status 404"],
     [(route) => route.fulfill({ body: "<!doctype html><p>Please log in to use this network." }), "files.zip arrived damaged"],
   ]) {
-    await page.route(ARCHIVE, answer, { times: 1 });
+    answer = failure;
     await button.click();
     await expect(page.locator(".package-status").filter({ hasText: "The package could not be made" })).toContainText(message);
   }
 
+  answer = (route) => route.continue();
   const unpacked = await unpackFrom(button);
   expect(unpacked.name).toBe("faultline-scorm2004-sharding.zip");
   unpacked.remove();

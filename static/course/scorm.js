@@ -14,6 +14,9 @@ export class Trouble extends Error {}
 const HOPS_MAX = 20;
 /** What a system says that keeps no single answers, which is its right in 1.2. */
 const NOT_KEPT = [401, 402];
+/** SCORM 2004 promises room for this many answers. A system that is full says "general set failure". */
+const INTERACTIONS_PROMISED = 250;
+const SET_FAILURE = 351;
 
 const two = (number) => String(number).padStart(2, "0");
 const hundredths = (seconds) => (Math.round(seconds * 100) / 100).toFixed(2).padStart(5, "0");
@@ -180,14 +183,20 @@ class Session {
     const { names, calls, mastery } = this.#version;
     this.#call(calls.start, "");
     this.#isOpen = true;
+    const mode = this.#get(names.mode);
     const known = {
       learner: this.#get(names.learner),
       kept: this.#get("cmi.suspend_data"),
       launch: this.#get(names.launch),
       mastery: mastery(this.#get(names.mastery)),
-      isQuiet: !["", "normal"].includes(this.#get(names.mode)),
+      isQuiet: !["", "normal"].includes(mode),
+      isPreview: mode === "browse",
     };
-    this.#wasComplete = this.#get(names.status) === "completed";
+    const status = this.#get(names.status);
+    this.#wasComplete = status === "completed";
+    // Moodle completes a SCORM 1.2 item that ends as "not attempted", even in a preview.
+    const isUnattempted = this.#version === SCORM_12 && ["", "not attempted"].includes(status);
+    if (known.isPreview && isUnattempted) safely(() => this.#set(names.status, "browsed"));
     if (!known.isQuiet) this.#set(names.exit, "suspend"); // whatever ends the session, the next one goes on from here
     return known;
   }
@@ -218,7 +227,8 @@ class Session {
     try {
       this.#setAll(this.#version.interaction(answer).map(([name, value]) => [prefix + name, value]));
     } catch (error) {
-      if (!NOT_KEPT.includes(error.code)) throw error;
+      const isFull = error.code === SET_FAILURE && place + 1 >= INTERACTIONS_PROMISED;
+      if (!isFull && !NOT_KEPT.includes(error.code)) throw error;
       this.#keepsAnswers = false;
     }
   }

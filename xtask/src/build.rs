@@ -6,7 +6,7 @@
 //!    and [`assets`] gives each file a content-hashed name.
 //! 3. The native `faultline pages` command prerenders every route and writes the content bundles, and
 //!    `faultline-previews` renders the link preview images.
-//! 4. [`precache`] writes the service worker's manifest, and `xtask/release` the SCORM and cmi5 packages and the
+//! 4. [`precache`] writes the service worker's manifest, and `xtask/release` the files for the LMS packages and the
 //!    self-contained HTML file.
 //! 5. [`verify_site`] checks every page, and the finished site replaces `dist/`.
 //!
@@ -27,7 +27,7 @@ use std::{
 
 /// The parent of all intermediate site files, relative to the repository's root.
 pub const WORK_DIR: &str = "target/site";
-/// The directory of the LMS packages, relative to the site's root.
+/// The directory of the files for the LMS packages, relative to the site's root.
 pub const PACKAGES_DIR: &str = "packages";
 /// The whole site in one file, relative to the site's root.
 pub const SINGLE_FILE: &str = "faultline.html";
@@ -67,7 +67,7 @@ pub struct Options {
     pub site_url: Option<String>,
     /// Whether the service worker precaches a release. If not, it clears any existing cache and unregisters.
     pub offline_cache: bool,
-    /// Whether a release includes the LMS packages, which are most of its size.
+    /// Whether a release includes the files for the LMS packages.
     pub lms_packages: bool,
     /// What the About page says about the host.
     pub host: HostDetails,
@@ -114,7 +114,7 @@ impl WorkDir {
 
     /// Returns the file in which the prerenderer lists each course's pages, for the LMS packages.
     pub fn course_listing(&self) -> PathBuf {
-        self.join("courses.txt")
+        self.join("courses.json")
     }
 
     /// Returns the file that has one line per chunk, with its name and its files.
@@ -183,9 +183,7 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     let chunk_list = merge_chunks(options.mode, work)?;
     let is_release = !options.mode.is_dev();
     let mut site = stage_assets(options.mode, work)?;
-    if !options.lms_packages {
-        site.template = hide_links(&site.template, "courses");
-    }
+    site.template = hide_links(&site.template, &omitted_features(options));
 
     // Make the paths relative to the site's root: `quorum assets/program-…/quorum.bin …`.
     let chunk_list = chunk_list.replace(' ', &format!(" {}", site.bundle_dir));
@@ -196,35 +194,39 @@ pub fn assemble(options: &Options, work: &WorkDir) -> Result<()> {
     }
     precache::write(&staging, &options.base_path, options.offline_cache && is_release)?;
 
-    // Pages link to the downloads even when the build omits them.
-    let omitted = build_downloads(options, work)?;
-    verify_site::verify(&staging, &options.base_path, &omitted)?;
+    if is_release {
+        build_downloads(options, work)?;
+    }
+    // Pages link to the single file, although a development bundle is too large for one.
+    let omitted: &[&str] = if is_release { &[] } else { &[SINGLE_FILE] };
+    verify_site::verify(&staging, &options.base_path, omitted)?;
     work.publish(&options.out_dir)
 }
 
-/// Builds the LMS packages and the single file. Returns the paths of those that this build omits.
-fn build_downloads(options: &Options, work: &WorkDir) -> Result<Vec<&'static str>> {
-    // A development bundle is too large to distribute.
-    if options.mode.is_dev() {
-        return Ok(vec![PACKAGES_DIR, SINGLE_FILE]);
-    }
-
-    let mut omitted = Vec::new();
+/// Builds the files for the LMS packages, and the single file.
+fn build_downloads(options: &Options, work: &WorkDir) -> Result<()> {
     if options.lms_packages {
-        shell::progress("Building the LMS packages");
+        shell::progress("Collecting the files for the LMS packages");
         native_tools::release_step("lms", &work.0)?;
-    } else {
-        omitted.push(PACKAGES_DIR);
     }
 
     shell::progress("Building the single-file version");
-    native_tools::release_step("single-file", &work.0)?;
-    Ok(omitted)
+    native_tools::release_step("single-file", &work.0)
 }
 
-/// Marks a page so that `teach.css` hides the links to what the site omits: `courses`, or all `downloads`.
-pub fn hide_links(page: &str, omitted: &str) -> String {
-    page.replacen("<html ", &format!("<html data-without=\"{omitted}\" "), 1)
+/// Returns the names of what a build leaves out, for [`hide_links`].
+fn omitted_features(options: &Options) -> Vec<&'static str> {
+    let features = [("courses", options.lms_packages), ("offline", options.offline_cache)];
+    let omitted = features.into_iter().filter(|(_, is_wanted)| !is_wanted || options.mode.is_dev());
+    omitted.map(|(name, _)| name).collect()
+}
+
+/// Marks a page so that `teach.css` hides what the site omits: `courses`, the `offline` cache, or all `downloads`.
+pub fn hide_links(page: &str, omitted: &[&str]) -> String {
+    if omitted.is_empty() {
+        return page.to_owned();
+    }
+    page.replacen("<html ", &format!("<html data-without=\"{}\" ", omitted.join(" ")), 1)
 }
 
 /// Adds the static files to the wasm bundle, and writes all assets to a new staging directory under hashed names.
@@ -332,6 +334,15 @@ fn render_previews(work: &WorkDir) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_page_names_the_features_that_its_build_omits() {
+        let page = |options: &Options| hide_links("<html lang>", &omitted_features(options));
+        let release = Options::new(Mode::Release);
+        assert_eq!(page(&release), "<html lang>");
+        assert_eq!(page(&Options { offline_cache: false, ..release }), r#"<html data-without="offline" lang>"#);
+        assert_eq!(page(&Options::new(Mode::Development)), r#"<html data-without="courses offline" lang>"#);
+    }
 
     #[test]
     fn the_template_boots_the_app_and_has_only_relative_urls() {

@@ -20,8 +20,8 @@ for (const standard of Object.keys(VERSIONS)) {
     const { status, score, location, time, exit, wrong, finish } = VERSIONS[standard];
     let unpacked;
     let cards;
-    test.beforeAll(() => {
-      unpacked = unpack(`faultline-${standard}-${TOPIC}`);
+    test.beforeAll(async ({ browser }) => {
+      unpacked = await unpack(browser, `faultline-${standard}-${TOPIC}`);
       cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
     });
     test.afterAll(() => unpacked.remove());
@@ -163,7 +163,7 @@ for (const standard of Object.keys(VERSIONS)) {
 test.describe("systems with rules of their own", () => {
   /** Opens the topic in the system that `api` makes; what that was told, by name, and what it refused. */
   async function openIn(page, standard, api) {
-    const unpacked = unpack(`faultline-${standard}-${TOPIC}`);
+    const unpacked = await unpack(page.context().browser(), `faultline-${standard}-${TOPIC}`);
     await withoutSite(page);
     const cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
     const shell = await openInSystem(page, `${unpacked.url}${TOPIC}.html`, { standard, api });
@@ -210,6 +210,21 @@ test.describe("systems with rules of their own", () => {
     expect(values["cmi.interactions.0.learner_response"]).toBe("the_right_choice");
   });
 
+  for (const [room, isFull] of [[250, true], [3, false]]) {
+    test(`a system that refuses answers after ${room} gets the score, ${isFull ? "without" : "with"} a warning`, async ({ page }) => {
+      const api = `${MOODLE}
+        values["cmi.interactions._count"] = ${room};
+        const { SetValue } = window.API_1484_11;
+        window.API_1484_11.SetValue = (name, text) =>
+          name.startsWith("cmi.interactions.") ? ((error = 351), "false") : SetValue(name, text);`;
+      const { shell, cards, system } = await openIn(page, "scorm2004", api);
+      await answer(shell, cards.slice(0, 2), true);
+      await expect(shell.getByText(`2 of ${cards.length} answered`)).toBeVisible();
+      await expect(shell.getByRole("alert")).toBeVisible({ visible: !isFull });
+      expect((await system()).values["cmi.score.raw"]).toBe(percent(2, cards.length));
+    });
+  }
+
   test("a system of SCORM 1.2 that knows no range of scores gets the score and the answers", async ({ page }) => {
     const { shell, cards, system } = await openIn(page, "scorm12", ONLY_REQUIRED);
     await answer(shell, cards[0], true);
@@ -225,8 +240,8 @@ test.describe("systems with rules of their own", () => {
 test.describe("whatever the course system does", () => {
   let unpacked;
   let cards;
-  test.beforeAll(() => {
-    unpacked = unpack(`faultline-scorm12-${TOPIC}`);
+  test.beforeAll(async ({ browser }) => {
+    unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
   });
   test.afterAll(() => unpacked.remove());
@@ -281,6 +296,23 @@ test.describe("whatever the course system does", () => {
     await page.clock.runFor(6_000);
     await expect(shell.getByRole("alert")).toBeHidden();
     expect(await page.evaluate(() => Object.keys(localStorage))).toEqual([]);
+  });
+
+  test("after a refused commit, the page does not claim that the answers are kept in the course", async ({ page }) => {
+    await page.clock.install();
+    await withoutSite(page);
+    const shell = await open(page, { api: faulty('LMSCommit: () => String(Boolean(window.isWell))') });
+    const inCourse = shell.getByText("Your answers are kept in your course.");
+    await answer(shell, cards[0], true);
+    await expect(shell.getByRole("alert")).toContainText("Your answers are kept in this browser.");
+    await expect(inCourse).toBeHidden();
+
+    await page.evaluate(() => (window.isWell = true));
+    await answer(shell, cards[1], true);
+    await expect(shell.getByText(`2 of ${cards.length} answered`)).toBeVisible();
+    await page.clock.runFor(6_000);
+    await expect(shell.getByRole("alert")).toBeHidden();
+    await expect(inCourse).toBeVisible();
   });
 
   test("a system that does not start leaves the course as it is without one", async ({ page }) => {
@@ -364,8 +396,8 @@ test.describe("whatever the course system does", () => {
 test.describe("the shell", () => {
   let unpacked;
   let cards;
-  test.beforeAll(() => {
-    unpacked = unpack(`faultline-scorm12-${TOPIC}`);
+  test.beforeAll(async ({ browser }) => {
+    unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
   });
   test.afterAll(() => unpacked.remove());
@@ -435,8 +467,8 @@ test.describe("the shell", () => {
 test.describe("with the pages of the site", () => {
   let unpacked;
   let cards;
-  test.beforeAll(() => {
-    unpacked = unpack(`faultline-scorm12-${TOPIC}`);
+  test.beforeAll(async ({ browser }) => {
+    unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
   });
   test.afterAll(() => unpacked.remove());

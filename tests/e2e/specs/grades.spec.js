@@ -1,7 +1,7 @@
 // The grade that Moodle's default settings give for the packages on the page for teachers, over several days.
 import { readFileSync } from "node:fs";
-import { choosePackage } from "../pages/teach.js";
-import { answer, courseOf, tell, unpack, VERSIONS, value, withoutSite } from "../support/course.js";
+import { choosePackage, unpackFrom } from "../pages/teach.js";
+import { answer, courseOf, tell, VERSIONS, value, withoutSite } from "../support/course.js";
 import { expect, STILL, test as base } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
 import { moodleActivity } from "../support/moodle.js";
@@ -10,12 +10,11 @@ import { asPhone } from "../support/page-checks.js";
 const NAMES = { scorm12: "SCORM 1.2", scorm2004: "SCORM 2004" };
 
 const test = base.extend({
-  /** Unpacks the package behind a link on the page for teachers. */
+  /** Downloads and unpacks a ready-made package from the page for teachers. */
   download: async ({ page }, use) => {
     const packages = [];
     await use(async (contents, format) => {
-      const name = await choosePackage(page, contents, format);
-      packages.push(unpack(name.replace(".zip", "")));
+      packages.push(await unpackFrom(await choosePackage(page, contents, format)));
       return packages.at(-1);
     });
     await page.goto("about:blank");
@@ -67,6 +66,23 @@ for (const standard of Object.keys(VERSIONS)) {
     });
     expect(moodle.grade()).toBe(100);
     await moodle.visit((shell) => expect(shell.getByText("start a new attempt")).toBeVisible());
+  });
+
+  test(`${standard}: Preview completes nothing, and the next visit counts`, async ({ page, download }) => {
+    const unpacked = await download("CAP and consistency", NAMES[standard]);
+    const moodle = moodleActivity(page, unpacked, standard);
+    const cards = cardsOf(courseOf(unpacked, "cap"));
+    const answerAll = async (shell) => {
+      await answer(shell, cards, true);
+      await expect(shell.locator("#score")).toContainText(`${cards.length} of ${cards.length} known`);
+    };
+    await withoutSite(page);
+    await moodle.preview(answerAll);
+    expect([moodle.isFinished(), moodle.grade()]).toEqual([false, 0]);
+
+    await moodle.visit(answerAll);
+    await moodle.preview((shell) => expect(shell.getByText("This is a preview")).toBeVisible());
+    expect([moodle.isFinished(), moodle.grade()]).toEqual([true, 100]);
   });
 }
 

@@ -138,11 +138,12 @@ pub fn format_sync(sync: &Option<Tick>) -> String {
     sync.map_or_else(|| "off".to_owned(), Tick::compact)
 }
 
-/// Parses a built-in literal that is known to be valid. Avoids `expect`, which would link the formatting code for all
-/// of the model's errors into the wasm bundle.
+/// Parses a literal in the source code.
+///
+/// # Panics
+/// If it is invalid.
 pub fn parse_builtin<T: std::str::FromStr>(text: &str) -> T {
-    let Ok(value) = text.parse() else { unreachable!("built-in literals are valid") };
-    value
+    text.parse().unwrap_or_else(|_| panic!("invalid literal `{text}`"))
 }
 
 /// The options of an enumerated setting, as URL name and value.

@@ -1,5 +1,4 @@
-//! Number formatting. It uses integer arithmetic, because the standard library's float formatting would be a tenth of
-//! the wasm bundle.
+//! Number formatting. Halves are rounded up, as students round them, whereas the standard library rounds them to even.
 //!
 //! Scripts read the labs' reports, so the digits, the rounding and the kind of space before a unit never change. That is
 //! why some formats come in several variants.

@@ -24,6 +24,5 @@ pub mod space_time;
 pub mod strings;
 #[cfg(test)]
 pub(crate) mod test_trace;
-pub mod time_order;
 pub mod verdicts;
 pub mod wording;

@@ -32,7 +32,7 @@ use crate::decimal::{Decimal, format_fixed};
 pub use crate::deprecated::in_scenario::*;
 use crate::history::{Command, Value};
 use crate::ids::{Endpoint, IdError, MessageId, ShortStr};
-use crate::tick::{Tick, parse_duration, split_at_dots};
+use crate::tick::{Tick, parse_duration};
 
 /// Maximum number of steps in a scenario.
 pub const STEPS_MAX: usize = 200;
@@ -238,7 +238,7 @@ impl FromStr for Step {
 
 /// Parses `12.5` or `0..200/25`.
 fn parse_time(text: &str) -> Result<(Tick, Option<Repeat>), StepError> {
-    let Some((from, rest)) = split_at_dots(text) else { return Ok((parse_ms(text)?, None)) };
+    let Some((from, rest)) = text.split_once("..") else { return Ok((parse_ms(text)?, None)) };
     let (until, every) = rest.split_once('/').ok_or_else(|| StepError::Time(text.into()))?;
     let at = parse_ms(from)?;
     let until = parse_ms(until)?;

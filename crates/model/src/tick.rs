@@ -183,13 +183,6 @@ fn split_prefix(text: &str, accepts: fn(char) -> bool) -> (&str, &str) {
     text.split_at_checked(end).unwrap_or((text, ""))
 }
 
-/// Splits a range at `..`. Avoids `split_once`, which would link the standard library's substring search into the wasm
-/// bundle.
-pub(crate) fn split_at_dots(text: &str) -> Option<(&str, &str)> {
-    let at = text.as_bytes().windows(2).position(|pair| pair == b"..")?;
-    Some((text.get(..at)?, text.get(at + 2..)?))
-}
-
 fn unit_length(unit: &str) -> Option<Tick> {
     Some(match unit {
         "y" => Tick::YEAR,

@@ -43,8 +43,7 @@ pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: 
     let paused_at = if is_live { config.scenario().at } else { None };
 
     // Undo, navigation and every user action move a live run to the time in its configuration.
-    let can_simulate = config.first_simulate().is_some() || rest.get().is_some();
-    let has_moved = use_has_moved(session, (live_until, paused_at, n_user_actions(config), can_simulate));
+    let has_moved = use_has_moved(session, (live_until, paused_at, n_user_actions(config)));
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
     if has_moved {
         // A paused run may have got further than its playhead.

@@ -8,7 +8,7 @@ use super::page::Page;
 use super::restart::{NewSetting, restart};
 use super::stage::{MenuProps, server_menu};
 use crate::lab_kit::controls::Controls;
-use crate::lab_kit::live::{LiveLab, Simulate, fingerprint};
+use crate::lab_kit::live::{LiveLab, fingerprint};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::rest::LazyRest;
 use crate::lab_kit::sim::finite::FiniteRun;
@@ -40,8 +40,6 @@ pub struct ClusterRest<C: LiveLab> {
 
 /// The part of a [`ClusterRest`] that is the same in every lab. The lab names it, so that it lands in the lab's chunk.
 pub struct SharedRest<C: LiveLab> {
-    /// Simulates the live runs that the first chunk cannot.
-    pub(super) simulate: Simulate<C>,
     /// Computes the fingerprint of a live run.
     pub(super) fingerprint: fn(&C) -> String,
     /// The history chart, which no story step or prediction shows.
@@ -56,7 +54,6 @@ pub struct SharedRest<C: LiveLab> {
 
 impl<C: LiveLab> SharedRest<C> {
     pub const NEW: SharedRest<C> = SharedRest {
-        simulate: C::simulate,
         fingerprint,
         history: history_strip,
         server_menu,

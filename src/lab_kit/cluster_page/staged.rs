@@ -60,8 +60,7 @@ pub fn use_staged<C: LiveLab>(
     let config = &session.config;
     let is_live = config.scenario().live.until.is_some();
 
-    let simulate = config.first_simulate().or_else(|| Some(rest.require()?.shared.simulate));
-    let live = use_live_run(simulate, config, reached, session.is_user_edit);
+    let live = use_live_run(config, reached, session.is_user_edit);
 
     let run_finite = if is_live { None } else { rest.require().map(|rest| rest.finite) };
     // The key is `None` until the code has loaded, so that its arrival runs the memo again.
@@ -320,7 +319,6 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
         hint: page.why.hint.unwrap_or(strings.hint),
         describe_change: C::describe_change,
         prefers_latest: mode.is_prediction(),
-        narrate: page.why.narrate,
         explains_every_result: strings.explains_every_result || mode.is_prediction() || !is_running_on,
     };
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{basic_field, field};
+use super::field;
 use crate::lab_kit::page_state::Tab;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
@@ -64,11 +64,6 @@ impl Controls {
     /// Adds the usual control of each setting.
     pub fn fields<C: Config>(self, session: &Session<C>, keys: &[&'static str]) -> Controls {
         keys.iter().fold(self, |all, key| all.with(key, field(session, key)))
-    }
-
-    /// Like [`Self::fields`], for settings that need no typing. This keeps the text fields out of a lab's first chunk.
-    pub fn basic_fields<C: Config>(self, session: &Session<C>, keys: &[&'static str]) -> Controls {
-        keys.iter().fold(self, |all, key| all.with(key, basic_field(session, key)))
     }
 
     /// Sets the number of main controls: fewer if they are wide, or more for a brief that needs them all.

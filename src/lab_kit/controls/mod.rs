@@ -36,46 +36,24 @@ pub fn fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str
     html! { <div class={classes!("fields", class)}>{ for keys.iter().map(|key| field(session, key)) }</div> }
 }
 
-/// Like [`fields`], for settings that need no typing. This keeps the text fields' code out of a lab's first chunk.
-///
-/// # Panics
-/// If one of the settings has a text field.
-pub fn basic_fields<C: Config>(session: &Session<C>, class: &'static str, keys: &[&str]) -> Html {
-    html! { <div class={classes!("fields", class)}>{ for keys.iter().map(|key| basic_field(session, key)) }</div> }
-}
-
-/// Renders one of the [`basic_fields`].
-pub fn basic_field<C: Config>(session: &Session<C>, key: &str) -> Html {
-    field_with(session, key, Field::render_basic)
-}
-
 /// Renders the control for the setting `key`.
 ///
 /// # Panics
 /// If the lab has no such setting.
 pub fn field<C: Config>(session: &Session<C>, key: &str) -> Html {
-    field_with(session, key, Field::render)
+    let (field, control) = Field::new(session, key);
+    place(session, field, control)
 }
 
 /// Renders what the Advanced group has of the setting `key`.
 pub(crate) fn advanced_field<C: Config>(session: &Session<C>, key: &str) -> Html {
     let (field, control) = Field::new(session, key);
     let (field, control) = field.text_half(&control).unwrap_or((field, control));
-    place(session, field, control, Field::render)
-}
-
-fn field_with<C: Config>(session: &Session<C>, key: &str, render: fn(Field, Control, &Drag) -> Html) -> Html {
-    let (field, control) = Field::new(session, key);
-    place(session, field, control, render)
+    place(session, field, control)
 }
 
 /// Renders a control in its usual place, as the open exercise allows.
-fn place<C: Config>(
-    session: &Session<C>,
-    field: Field,
-    control: Control,
-    render: fn(Field, Control, &Drag) -> Html,
-) -> Html {
+fn place<C: Config>(session: &Session<C>, field: Field, control: Control) -> Html {
     let key = field.key;
     if session.is_brought(key) {
         return html! { <div {key} hidden=true></div> };
@@ -84,7 +62,7 @@ fn place<C: Config>(
     if session.is_fixed(key) {
         return html! {
             <fieldset {key} class="setting fixed" disabled=true>
-                { render(field, control, &session.drag) }
+                { field.render(control, &session.drag) }
                 <p class="hint" hidden={!session.mode().is_challenges()}>{ "Fixed in this challenge." }</p>
             </fieldset>
         };
@@ -92,7 +70,7 @@ fn place<C: Config>(
 
     let has_examples = matches!(control, Control::Examples { .. });
     let class = classes!(wrapper_classes(session, key), has_examples.then_some("example-list"));
-    wrapper(key, class, render(field, control, &session.drag))
+    wrapper(key, class, field.render(control, &session.drag))
 }
 
 fn wrapper(key: &'static str, class: Classes, control: Html) -> Html {
@@ -179,18 +157,11 @@ impl Field {
             Control::Examples { examples, other, .. } => self.examples(examples, other),
             Control::Number(quantity) => self.number(quantity),
             Control::Seed => self.seed(),
-            basic => self.render_basic(basic, drag),
-        }
-    }
-
-    fn render_basic(self, control: Control, drag: &Drag) -> Html {
-        match control {
             Control::Slider { min, max, unit } => self.slider([min, max], unit, drag),
             Control::Stops(stops) => self.stops(stops, drag),
             Control::Choice(choices) => self.choice(&choices),
             Control::Checkbox { off, on } => self.checkbox(off, on),
             Control::Hidden => placeholder(),
-            _ => panic!("`{}` needs a text field", self.key),
         }
     }
 

@@ -41,7 +41,7 @@ pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
 pub use picture::{DrawPicture, LivePicture, PictureHost};
 pub use replica_logs::{LogRecorder, LogState, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
-pub use run::{LiveRun, Liveness, Simulate};
+pub use run::{LiveRun, Liveness};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};
 pub use side_by_side::single_value_server;
 pub use standing_faults::standing_faults;

@@ -10,7 +10,6 @@ use faultline_model::tick::Tick;
 
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::view_model::{Panel, ServerView, TimeSeries, ValueCard, ValueStyle};
-use crate::viz::time_order::sort_by_time;
 
 /// How many of the newest log entries are kept for display.
 const ENTRIES_MAX: usize = 8;
@@ -103,7 +102,7 @@ fn aligned_logs(
     committed_at: &BTreeMap<i64, Tick>,
 ) -> Vec<TimeSeries<ServerView>> {
     let mut times: Vec<Tick> = logs.iter().flat_map(TimeSeries::times).chain(committed_at.values().copied()).collect();
-    sort_by_time(&mut times, |at| *at);
+    times.sort_unstable();
     times.dedup();
 
     let mut servers = vec![TimeSeries::default(); logs.len()];

@@ -6,9 +6,6 @@ use super::counters::Counter;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::view_model::{AnyTrace, LiveViewModel};
 
-/// A function like [`LiveRun::simulate`].
-pub type Simulate<C> = fn(&[(Tick, C)], Tick) -> LiveViewModel;
-
 /// A guarantee that must be met eventually, so that a run which goes on cannot violate it.
 pub struct Liveness {
     pub name: &'static str,
@@ -23,12 +20,6 @@ pub trait LiveRun: SimConfig {
 
     /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
-
-    /// Returns what simulates this configuration in the lab's first chunk. Without it, the page waits for
-    /// [`Self::simulate`], which then loads with the lab's rest.
-    fn first_simulate(&self) -> Option<Simulate<Self>> {
-        Some(Self::simulate)
-    }
 
     /// Returns the keys of the settings whose change in Play starts a new run, instead of applying to this one.
     fn restarting_keys(&self) -> &'static [&'static str] {

@@ -11,13 +11,12 @@ use faultline_model::tick::Tick;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::{LiveLab, Simulate};
+use super::LiveLab;
 use crate::lab_kit::sim::live_params::{applied_changes, phases};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::{UserAction, UserActionKind};
 use crate::viz::cluster::instant::RunKind;
 use crate::viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
-use crate::viz::time_order::sort_by_time;
 
 /// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;
@@ -36,15 +35,15 @@ struct RunCache<C> {
 }
 
 impl<C: LiveLab> RunCache<C> {
-    fn new(simulate: Simulate<C>, config: &C, now: Tick) -> RunCache<C> {
+    fn new(config: &C, now: Tick) -> RunCache<C> {
         let config = cache_key(config);
         let until = now + Tick(LOOKAHEAD.0 * config.strings().time_scale + now.0 / 8);
-        let model = Rc::new(simulate(&phases(&config), until));
+        let model = Rc::new(C::simulate(&phases(&config), until));
         RunCache { actions: Rc::new(user_actions(&config)), computed: config.clone(), config, until, model }
     }
 
     /// Returns the run for `config`. With `allow_stale`, reuses the cached run if only the user actions differ.
-    fn update(&mut self, simulate: Simulate<C>, config: &C, now: Tick, allow_stale: bool) -> ClusterRun {
+    fn update(&mut self, config: &C, now: Tick, allow_stale: bool) -> ClusterRun {
         let config = cache_key(config);
         if config != self.config {
             self.actions = Rc::new(user_actions(&config));
@@ -58,31 +57,26 @@ impl<C: LiveLab> RunCache<C> {
                 ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from, kind }
             }
             _ => {
-                *self = RunCache::new(simulate, &self.config, now);
+                *self = RunCache::new(&self.config, now);
                 ClusterRun { model: self.model.clone(), actions: self.actions.clone(), stale_from: NEVER, kind }
             }
         }
     }
 }
 
-/// Returns the run for `config`, simulated to a little beyond `now`, or `None` if `config` is a finite scenario or
-/// `simulate` has not loaded. With `allow_stale`, a new user action is painted before the run is recomputed.
+/// Returns the run for `config`, simulated to a little beyond `now`, or `None` if `config` is a finite scenario.
+/// With `allow_stale`, a new user action is painted before the run is recomputed.
 #[hook]
-pub fn use_live_run<C: LiveLab>(
-    simulate: Option<Simulate<C>>,
-    config: &C,
-    now: Tick,
-    allow_stale: bool,
-) -> Option<ClusterRun> {
+pub fn use_live_run<C: LiveLab>(config: &C, now: Tick, allow_stale: bool) -> Option<ClusterRun> {
     let run = use_mut_ref(|| None::<RunCache<C>>);
     let has_painted = use_memo((), |()| Cell::new(false));
     let timer = use_mut_ref(|| None::<Timeout>);
     let update = use_force_update();
-    let simulate = config.scenario().live.until.and(simulate)?;
+    config.scenario().live.until?;
+
     let allow_stale = !has_painted.replace(false) && allow_stale;
     let mut run = run.borrow_mut();
-    let live_run =
-        run.get_or_insert_with(|| RunCache::new(simulate, config, now)).update(simulate, config, now, allow_stale);
+    let live_run = run.get_or_insert_with(|| RunCache::new(config, now)).update(config, now, allow_stale);
     let mut timer = timer.borrow_mut();
     if live_run.stale_from == NEVER {
         *timer = None;
@@ -104,7 +98,7 @@ pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
     let changes =
         changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });
     let mut actions: Vec<UserAction> = steps.chain(changes).collect();
-    sort_by_time(&mut actions, |action| action.at);
+    actions.sort_by_cached_key(|action| action.at);
     actions
 }
 

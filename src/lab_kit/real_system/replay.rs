@@ -20,7 +20,6 @@ use crate::platform::query_values::parse_builtin;
 use crate::viz::captions::{event_caption, with_display_names};
 use crate::viz::playback::Timeline;
 use crate::viz::strings::display_name;
-use crate::viz::time_order::sort_by_time;
 
 /// The length of a step in the trace. The rest of it, after its events, is time to read the caption.
 const STEP: Tick = Tick::from_millis(20);
@@ -177,7 +176,7 @@ fn moments<'a>(real: &'a RealRun<'static>) -> Vec<(Tick, RealMoment<'a>)> {
     // The sort is stable, so a response precedes the values that were sampled with it.
     let mut moments: Vec<_> =
         responses.chain(real.events.iter().map(|(at, it)| (*at, RealMoment::Event(it)))).collect();
-    sort_by_time(&mut moments, |(at, _)| *at);
+    moments.sort_by_cached_key(|(at, _)| *at);
     moments
 }
 

@@ -14,7 +14,6 @@ use super::scenario::SimConfig;
 use crate::lab_kit::settings::setting::{Control, Setting, SettingValue, state_row};
 use crate::platform::query::truncate;
 use crate::platform::query_values::parse_duration_in;
-use crate::viz::time_order::sort_by_time;
 
 /// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::scenario::AT_MAX;
@@ -80,7 +79,7 @@ impl<C: SimConfig> SettingValue<C> for Changes {
         if changes.len() > CHANGES_MAX {
             return Err(format!("expected at most {CHANGES_MAX} changes"));
         }
-        sort_by_time(&mut changes, |change| change.at);
+        changes.sort_by_cached_key(|change| change.at);
         config.scenario_mut().live.changes = changes;
         Ok(())
     }

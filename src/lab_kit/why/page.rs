@@ -15,11 +15,10 @@ use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
 use crate::ui::widgets::placeholder;
 use crate::viz::cluster::history_chart::Aside;
-use crate::viz::cluster::spotlight::Lighting;
+use crate::viz::cluster::spotlight::Spotlight;
 use crate::viz::cluster::view_model::LiveViewModel;
 use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
-use crate::viz::wording::Narrate;
 
 /// The function that does the work of [`use_why`]. It is part of a lab's [rest](crate::lab_kit::rest).
 pub type RenderWhy<C> = fn(&WhyContext<C>) -> Why;
@@ -57,11 +56,9 @@ pub struct WhyContext<C: Config> {
 pub struct Why {
     /// Asks about an operation of a system, if that is allowed.
     pub on_ask: Option<Callback<(usize, OpId)>>,
-    pub spotlight: Option<Rc<dyn Lighting>>,
+    pub spotlight: Option<Rc<Spotlight>>,
     /// Replaces the caption that invites a first move.
     pub hint: Option<&'static str>,
-    /// Words the causes in captions.
-    pub narrate: Option<Narrate>,
     pub aside: Option<Rc<Aside>>,
     /// How far the run had got, while an inquiry moves its playhead. The picture then takes no presses.
     pub held_at: Option<Tick>,

@@ -99,7 +99,7 @@ fn controls(session: &CommitSession) -> Controls {
         controls = Controls { lacks: &[Tab::Settings], ..controls.with_n_main(4) };
     }
     controls
-        .basic_fields(session, &["silence", "keeper"])
+        .fields(session, &["silence", "keeper"])
         .with("refuse", bool_switch(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote))
         .with("view", bool_switch(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view))
 }

@@ -17,7 +17,7 @@ pub fn controls(session: &Session<LogConfig>) -> Controls {
     let current = choice_name(session.config.is_upgraded, VERSIONS);
     let version = setting_switch(session, ["version", strings::VERSION_LABEL], &versions, current);
     Controls::default()
-        .basic_fields(session, &["log", "lag"])
+        .fields(session, &["log", "lag"])
         .with("script", html! { <div class="setting" data-setting="script">{ examples(session) }</div> })
         // `log=upgrade` sets the version too, so a lock on `log` covers it.
         .with("version", lockable("log", version))

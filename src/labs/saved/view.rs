@@ -12,7 +12,7 @@ use super::tabs::{self, SavedTabProps};
 use super::view_model::Snapshot;
 use super::{cuts, fingerprint, strings};
 use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::controls::lockable::Lockable;
 use crate::lab_kit::controls::switch_field::switch_field;
 use crate::lab_kit::frame::{PageSlots, caption_of};
@@ -53,8 +53,7 @@ pub fn SavedLab() -> Html {
 }
 
 fn controls(session: &Session<SavedConfig>, snapshot: &Snapshot, has_goal: bool) -> Controls {
-    let checksum =
-        html! { <fieldset disabled={!snapshot.has_log()}>{ basic_fields(session, "", &["checksum"]) }</fieldset> };
+    let checksum = html! { <fieldset disabled={!snapshot.has_log()}>{ fields(session, "", &["checksum"]) }</fieldset> };
     let controls = Controls::default().with("moment", moment_switch(session)).with("checksum", checksum);
 
     // The menu of programs would solve a goal.

@@ -27,7 +27,7 @@ pub fn main_controls(session: &LeaderSession) -> Controls {
     keys.extend((!is_live(session)).then_some("reads"));
     Controls {
         lacks: if session.config.kafka.is_none() { &[Tab::Working] } else { &[] },
-        ..Controls::default().basic_fields(session, &keys).with_result(result)
+        ..Controls::default().fields(session, &keys).with_result(result)
     }
 }
 

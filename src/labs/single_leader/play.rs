@@ -7,7 +7,7 @@ use super::prices::{CrashOutcome, Prices};
 use super::settings::LeaderConfig;
 use crate::lab_kit::cluster_page::leader_button;
 use crate::lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
-use crate::lab_kit::controls::{Controls, basic_field};
+use crate::lab_kit::controls::{Controls, field};
 use crate::lab_kit::page_state::Mode;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::sections::last_result::LastResult;
@@ -30,12 +30,12 @@ pub fn controls(session: &Session<LeaderConfig>) -> Controls {
     let prices = prices(config);
     let mut controls = Controls::default();
     if config.kafka.is_none() {
-        controls = controls.with("acks", trade_off(basic_field(session, "acks"), &write_figures(config, prices)));
+        controls = controls.with("acks", trade_off(field(session, "acks"), &write_figures(config, prices)));
     }
     let controls = controls
         .with("reader", trade_off(reader_list(session), &read_figures(prices)))
         .with("do", leader_button(session))
-        .basic_fields(session, &["followers"]);
+        .fields(session, &["followers"]);
     Controls { is_priced: true, result: plain.result, lacks: plain.lacks, ..controls }
 }
 

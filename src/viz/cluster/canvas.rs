@@ -14,7 +14,7 @@ use super::instant::Instant;
 use super::labels::{self, Anchor, Label, render_labels, visible_labels};
 use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle};
 use super::snapshot::ClusterSnapshot;
-use super::spotlight::Lighting;
+use super::spotlight::Spotlight;
 use super::view_model::{ClusterRun, Panel, Participant, ServerView};
 use super::viewpoint;
 use crate::platform::browser::IS_BROWSER;
@@ -37,7 +37,7 @@ pub struct Canvas {
     pub is_asking: bool,
     pub staging: Staging,
     /// The moment that is being explained.
-    pub spotlight: Option<Rc<dyn Lighting>>,
+    pub spotlight: Option<Rc<Spotlight>>,
 }
 
 /// How a story step presents the picture.
@@ -302,11 +302,11 @@ impl Canvas {
         let messages = messages.unwrap_or_else(|| draw::messages(panel, layout, at));
         let rings = draw::rings(panel, layout, at);
         let drawing_with = |own_parts| drawing(layout, snapshot, rings, own_parts, messages, utterances);
-        let lighting = self.lighting(index);
-        let is_spotlight_elsewhere = lighting.is_none() && self.spotlight.is_some();
-        let drawing = match lighting {
+        let spotlight = self.spotlight_on(index);
+        let is_spotlight_elsewhere = spotlight.is_none() && self.spotlight.is_some();
+        let drawing = match spotlight {
             // A lab's own parts, such as its logs, are evidence, so a spotlight leaves them lit.
-            Some(lighting) => html! { <g>{ lighting.apply(layout, drawing_with(Html::default())) }{ own_parts }</g> },
+            Some(spotlight) => html! { <g>{ spotlight.apply(layout, drawing_with(Html::default())) }{ own_parts }</g> },
             None if is_spotlight_elsewhere => html! { <g class="unlit">{ drawing_with(own_parts) }</g> },
             None => drawing_with(own_parts),
         };
@@ -315,8 +315,8 @@ impl Canvas {
     }
 
     /// Returns the spotlight, if it is on this system.
-    fn lighting(&self, index: usize) -> Option<&dyn Lighting> {
-        self.spotlight.as_deref().filter(|lighting| lighting.spotlight().system == index)
+    fn spotlight_on(&self, index: usize) -> Option<&Spotlight> {
+        self.spotlight.as_deref().filter(|spotlight| spotlight.system == index)
     }
 
     /// Returns a system's labels. While a moment is being explained, its spotlight chooses them.
@@ -334,7 +334,7 @@ impl Canvas {
         if self.spotlight.is_none() {
             return labels;
         }
-        self.lighting(index).map(|lighting| lighting.labels(&labels)).unwrap_or_default()
+        self.spotlight_on(index).map(|spotlight| spotlight.labels(&labels)).unwrap_or_default()
     }
 
     /// Renders a lane's title, a finished run's annotations and the lab's overlay.

@@ -14,7 +14,6 @@ use super::view_model::{
     ClientResult, Expression, OpStatus, Participant, SecondLine, Speech, SpeechBuilder, TimeSeries, ValueCard,
     ValueStyle,
 };
-use crate::viz::time_order::sort_by_time;
 
 /// Adds `n_clients` clients to a setup, with the given message delay and client timeout.
 pub fn with_clients(setup: Setup, n_clients: u8, delay: Tick, timeout: Tick) -> Setup {
@@ -152,7 +151,7 @@ pub fn client_history(
         ops_and_results.push((completed, result));
     }
 
-    sort_by_time(&mut ops_and_results, |(_, result)| result.returned);
+    ops_and_results.sort_by_cached_key(|(_, result)| result.returned);
     let (ops, results) = ops_and_results.into_iter().unzip();
     let requests = Requests::from_operations(operations);
     ClientHistory { ops, results, requests, speech: bubbles.build(n_clients), newest }
@@ -187,7 +186,7 @@ fn newest_acknowledged(operations: &[Operation], initial: i64) -> TimeSeries<i64
             acked.push((returned, Value::number(Some(value))));
         }
     }
-    sort_by_time(&mut acked, |(at, _)| *at);
+    acked.sort_by_cached_key(|(at, _)| *at);
 
     let mut newest = TimeSeries::default();
     let mut greatest = initial;

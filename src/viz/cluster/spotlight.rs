@@ -25,17 +25,6 @@ pub struct Spotlight {
     pub peers: Vec<Participant>,
 }
 
-/// A [`Spotlight`] as a picture sees it. The indirection keeps the drawing out of a lab's first chunk.
-pub trait Lighting {
-    fn spotlight(&self) -> &Spotlight;
-
-    /// Returns the tags, and those of a picture's `labels` that belong to a lit client.
-    fn labels(&self, labels: &[Label]) -> Vec<Label>;
-
-    /// Dims a cluster's drawing, apart from the lit participants and the links to their peers.
-    fn apply(&self, layout: &ClusterLayout, drawing: Html) -> Html;
-}
-
 const MISSED: Term = tag("missed it");
 const ERASED: Term = tag("lost it");
 const UNAPPLIED: Term = tag("not applied");
@@ -107,21 +96,17 @@ impl Spotlight {
         let leads_to_peer = || self.peers.contains(&one) || self.peers.contains(&other);
         self.lights(one) && self.lights(other) && leads_to_peer()
     }
-}
 
-impl Lighting for Spotlight {
-    fn spotlight(&self) -> &Spotlight {
-        self
-    }
-
-    fn labels(&self, labels: &[Label]) -> Vec<Label> {
+    /// Returns the tags, and those of a picture's `labels` that belong to a lit client.
+    pub fn labels(&self, labels: &[Label]) -> Vec<Label> {
         let is_kept =
             |label: &&Label| matches!(label.anchor, Anchor::Client(client) if self.lights(Participant::Client(client)));
         let tags = members(self.servers).map(|server| Label { term: self.tag, anchor: Anchor::Server(server) });
         labels.iter().filter(is_kept).copied().chain(tags).collect()
     }
 
-    fn apply(&self, layout: &ClusterLayout, drawing: Html) -> Html {
+    /// Dims a cluster's drawing, apart from the lit participants and the links to their peers.
+    pub fn apply(&self, layout: &ClusterLayout, drawing: Html) -> Html {
         let mut boxes: Vec<Rect> = Vec::new();
         for (server, rect) in (0..).zip(&layout.servers) {
             if self.lights(Participant::Server(server)) {

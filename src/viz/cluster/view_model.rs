@@ -15,8 +15,7 @@ use super::instant::RunKind;
 use super::labels::{self, Label, Term};
 use super::layout::ClusterLayout;
 use super::requests::Requests;
-use crate::viz::time_order::sort_by_time;
-use crate::viz::wording::Narrate;
+use crate::viz::wording::Outlook;
 
 /// A client or server in the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -391,9 +390,8 @@ pub struct ClusterRun {
 /// The `Trace` of any protocol.
 pub type AnyTrace = Rc<dyn std::any::Any>;
 
-/// Explains the result with the given index in a sentence. Returns `None` if there is nothing to add to its caption,
-/// or if that needs a narrator which has not loaded.
-pub type ExplainResult = Rc<dyn Fn(usize, Option<Narrate>) -> Option<String>>;
+/// Explains the result with the given index in a sentence. Returns `None` if there is nothing to add to its caption.
+pub type ExplainResult = Rc<dyn Fn(usize, Outlook) -> Option<String>>;
 
 /// Everything that live mode displays about a run.
 #[derive(Clone)]
@@ -410,7 +408,7 @@ pub struct LiveViewModel {
 impl LiveViewModel {
     /// Creates a view model from results in any order, each with its explanation.
     pub fn new(panels: Vec<Panel>, mut marks: Vec<(ClientResult, String)>, traces: Vec<AnyTrace>) -> LiveViewModel {
-        sort_by_time(&mut marks, |(result, _)| result.returned);
+        marks.sort_by_cached_key(|(result, _)| result.returned);
         let (results, explanations): (Vec<ClientResult>, Vec<String>) = marks.into_iter().unzip();
         LiveViewModel {
             panels,
@@ -433,14 +431,14 @@ impl LiveViewModel {
 
     /// Explains a result without giving away a loss that happens after `at`.
     pub fn explain_at(&self, index: usize, at: Tick) -> String {
-        self.explain_with(index, at, Some(Narrate::FULL))
+        self.explain_with(index, at, Outlook::Told)
     }
 
-    /// Like [`Self::explain_at`], for a lab's first chunk. It only states the result until `narrate` has loaded.
-    pub fn explain_with(&self, index: usize, at: Tick, narrate: Option<Narrate>) -> String {
+    /// Like [`Self::explain_at`], but can withhold what may still come of the result.
+    pub fn explain_with(&self, index: usize, at: Tick, outlook: Outlook) -> String {
         let result = &self.results[index];
         let is_premature = result.lost_at.is_some_and(|lost_at| at < lost_at);
-        let explanation = if is_premature { None } else { (self.explain)(index, narrate) };
+        let explanation = if is_premature { None } else { (self.explain)(index, outlook) };
         explanation.unwrap_or_else(|| format!("{}.", result.caption_at(at)))
     }
 
@@ -560,8 +558,8 @@ impl SpeechBuilder {
 
     /// Returns one time series of bubbles per client.
     pub fn build(mut self, n_clients: u8) -> Vec<TimeSeries<Speech>> {
-        sort_by_time(&mut self.bubbles, |(_, at, _)| *at);
-        sort_by_time(&mut self.losses, |(_, at, _)| *at);
+        self.bubbles.sort_by_cached_key(|(_, at, _)| *at);
+        self.losses.sort_by_cached_key(|(_, at, _)| *at);
         (0..n_clients).map(|client| self.series_of(client)).collect()
     }
 

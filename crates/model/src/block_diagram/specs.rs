@@ -1,7 +1,6 @@
 //! Map from component name to availability spec.
-//!
-//! It is a sorted vector with binary search: a diagram has at most 64 components, which does not justify the code size
-//! of a `BTreeMap`.
+
+use std::collections::BTreeMap;
 
 use super::{Name, Rating, Spec};
 use crate::calendar::Calendar;
@@ -9,11 +8,10 @@ use crate::tick::Tick;
 
 /// Map from component name to [`Spec`], sorted by name.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Specs(Vec<Entry>);
+pub struct Specs(BTreeMap<Name, Entry>);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Entry {
-    name: Name,
     /// What was entered.
     rating: Rating,
     /// The availability that follows from the rating.
@@ -29,22 +27,22 @@ impl Specs {
 
     /// Iterates over names and specs, sorted by name.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&Name, &Spec)> {
-        self.0.iter().map(|entry| (&entry.name, &entry.spec))
+        self.0.iter().map(|(name, entry)| (name, &entry.spec))
     }
 
     /// Iterates over the specs, sorted by name.
     pub fn values(&self) -> impl ExactSizeIterator<Item = &Spec> {
-        self.0.iter().map(|entry| &entry.spec)
+        self.0.values().map(|entry| &entry.spec)
     }
 
     /// Returns the spec for `name`.
     pub fn get(&self, name: &Name) -> Option<&Spec> {
-        self.search(name).ok().map(|i| &self.0[i].spec)
+        self.0.get(name).map(|entry| &entry.spec)
     }
 
     /// Returns whether `name` has a spec.
     pub fn contains_key(&self, name: &Name) -> bool {
-        self.search(name).is_ok()
+        self.0.contains_key(name)
     }
 
     /// Sets the spec for `name`, replacing any previous one.
@@ -54,56 +52,47 @@ impl Specs {
 
     /// Returns what was entered for `name`.
     pub(super) fn rating(&self, name: &Name) -> Option<&Rating> {
-        self.search(name).ok().map(|i| &self.0[i].rating)
+        self.0.get(name).map(|entry| &entry.rating)
     }
 
     /// Sets the rating for `name`, and the spec that it gives with an hour to repair and the average calendar.
     pub(super) fn rate(&mut self, name: Name, rating: Rating) {
         let spec = rating.to_spec(Tick::HOUR, Calendar::Average);
-        match self.search(&name) {
-            Ok(i) => (self.0[i].rating, self.0[i].spec) = (rating, spec),
-            Err(i) => self.0.insert(i, Entry { name, rating, spec, is_standby: false }),
-        }
+        let is_standby = self.is_standby(&name);
+        self.0.insert(name, Entry { rating, spec, is_standby });
     }
 
     /// Derives every spec from its rating again.
     pub(super) fn resolve(&mut self, default_mttr: Tick, calendar: Calendar) {
-        self.0.iter_mut().for_each(|entry| entry.spec = entry.rating.to_spec(default_mttr, calendar));
+        self.0.values_mut().for_each(|entry| entry.spec = entry.rating.to_spec(default_mttr, calendar));
     }
 
     /// Returns whether the replicas of `name` are in cold standby.
     pub(super) fn is_standby(&self, name: &Name) -> bool {
-        self.search(name).is_ok_and(|i| self.0[i].is_standby)
+        self.0.get(name).is_some_and(|entry| entry.is_standby)
     }
 
     pub(super) fn set_standby(&mut self, name: &Name, is_standby: bool) {
-        if let Ok(i) = self.search(name) {
-            self.0[i].is_standby = is_standby;
+        if let Some(entry) = self.0.get_mut(name) {
+            entry.is_standby = is_standby;
         }
     }
 
     /// Moves everything known about a component to an unused name. Returns whether there is such a component.
     pub(super) fn rename(&mut self, from: &Name, to: &Name) -> bool {
-        let Ok(i) = self.search(from) else { return false };
-        let entry = Entry { name: to.clone(), ..self.0.remove(i) };
-        let (Ok(at) | Err(at)) = self.search(to);
-        self.0.insert(at, entry);
+        let Some(entry) = self.0.remove(from) else { return false };
+        self.0.insert(to.clone(), entry);
         true
     }
 
     /// Removes `name` and returns its spec.
     pub fn remove(&mut self, name: &Name) -> Option<Spec> {
-        self.search(name).ok().map(|i| self.0.remove(i).spec)
+        self.0.remove(name).map(|entry| entry.spec)
     }
 
     /// Keeps these names only.
     pub(super) fn retain(&mut self, names: &[Name]) {
-        self.0.retain(|entry| names.contains(&entry.name));
-    }
-
-    /// Returns the index of `name`, or the index at which to insert it.
-    fn search(&self, name: &Name) -> Result<usize, usize> {
-        self.0.binary_search_by(|entry| entry.name.cmp(name))
+        self.0.retain(|name, _| names.contains(name));
     }
 }
 
@@ -120,7 +109,7 @@ impl IntoIterator for Specs {
     type IntoIter = std::vec::IntoIter<(Name, Spec)>;
 
     fn into_iter(self) -> Self::IntoIter {
-        self.0.into_iter().map(|entry| (entry.name, entry.spec)).collect::<Vec<_>>().into_iter()
+        self.0.into_iter().map(|(name, entry)| (name, entry.spec)).collect::<Vec<_>>().into_iter()
     }
 }
 

@@ -14,7 +14,6 @@ pub mod confidence;
 pub mod delivery;
 mod deprecated;
 pub mod derivation;
-mod digits;
 pub mod durability;
 pub mod election;
 pub mod estimates;

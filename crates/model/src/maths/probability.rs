@@ -7,7 +7,6 @@
 //! Series: A = ΠAᵢ. Parallel: U = ΠUᵢ. k of n identical members: A = Σᵢ₌ₖⁿ C(n,i) Aⁱ Uⁿ⁻ⁱ; differing members use the
 //! same recurrence.
 
-use super::digits::four_digits;
 use crate::block_diagram::Spec;
 use crate::calendar::Calendar;
 use crate::decimal::format_fixed;
@@ -166,6 +165,13 @@ pub fn format_percent(probability: Probability) -> String {
     let (value, filling) = if is_mostly_up { (100 * unit - digits, "9") } else { (digits, "0") };
     let text = format!("{}.{}{:0last$}", value / unit, filling.repeat(between), value % unit);
     text.trim_end_matches('0').trim_end_matches('.').into()
+}
+
+/// Rounds a number to the form d.ddd·10^e, and returns (dddd, e).
+fn four_digits(value: f64) -> (u64, i32) {
+    let text = format!("{value:.3e}").replace('.', "");
+    let parsed = text.split_once('e').and_then(|(digits, exponent)| digits.parse().ok().zip(exponent.parse().ok()));
+    parsed.expect("a probability is finite")
 }
 
 /// Formats (2500, −40) as `2.5×10⁻⁴⁰`.

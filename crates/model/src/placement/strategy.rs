@@ -255,9 +255,7 @@ fn sample(keys: &Keys, seed: u64) -> Keys {
     });
     let n_shared = common_prefix_len(&sample);
     let mut order: Vec<SortKey> = (0..sample.len()).map(|at| (word(sample.get(at), n_shared), at as u32)).collect();
-    heapsort(&mut order, &|left, right| {
-        left.0 < right.0 || left.0 == right.0 && sample.get(left.1 as usize) < sample.get(right.1 as usize)
-    });
+    order.sort_unstable_by_key(|&(prefix, at)| (prefix, sample.get(at as usize)));
     let mut sorted = Keys::with_capacity(sample.len(), 32);
     order.iter().for_each(|&(_, at)| {
         sorted.push(sample.get(at as usize));
@@ -267,29 +265,6 @@ fn sample(keys: &Keys, seed: u64) -> Keys {
 
 /// A sampled key's sort prefix and index.
 type SortKey = (u64, u32);
-
-/// Heapsort (Williams 1964). The standard library's sort is faster but several times larger in the wasm bundle.
-fn heapsort(items: &mut [SortKey], is_before: &dyn Fn(SortKey, SortKey) -> bool) {
-    let sift_down = |items: &mut [SortKey], from: usize| {
-        let mut at = from;
-        loop {
-            let mut child = 2 * at + 1;
-            if child + 1 < items.len() && is_before(items[child], items[child + 1]) {
-                child += 1;
-            }
-            if child >= items.len() || !is_before(items[at], items[child]) {
-                return;
-            }
-            items.swap(at, child);
-            at = child;
-        }
-    };
-    (0..items.len() / 2).rev().for_each(|at| sift_down(items, at));
-    for last in (1..items.len()).rev() {
-        items.swap(0, last);
-        sift_down(&mut items[..last], 0);
-    }
-}
 
 /// Returns the boundaries that divide sorted keys into `n_shards` equal shards.
 fn quantiles(sorted: &Keys, n_shards: u32) -> Keys {

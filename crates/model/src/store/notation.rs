@@ -20,7 +20,6 @@ use super::naming::{CHORD_PREFIX, parse_node_name, token_name};
 use super::scenario::{Change, Key};
 use super::topology::{LETTERS, NewNode, Positions, REGIONS_MAX, TOKENS_MAX, Topology, ZONES_MAX, node_name};
 use crate::ids::ShortStr;
-use crate::tick::split_at_dots;
 
 const REGION_IDS: [&str; REGIONS_MAX as usize] = ["eu", "us", "asia"];
 const POSITIONS_MIN: i32 = 8;
@@ -225,7 +224,7 @@ impl FromStr for Positions {
 
     fn from_str(text: &str) -> Result<Positions, StoreError> {
         let parse = || {
-            let (first, count) = match split_at_dots(text).or_else(|| text.split_once(['-', '–'])) {
+            let (first, count) = match text.split_once("..").or_else(|| text.split_once(['-', '–'])) {
                 Some((first, last)) => {
                     let first = parse_position(first).ok()?;
                     (first, parse_position(last).ok()? - first + 1)

@@ -19,7 +19,6 @@ use crate::labs::cap::picture::layout::{PictureNeeds, cluster_layout};
 use crate::labs::cap::picture::measures::{Measures, Meter};
 use crate::labs::cap::settings::{CapConfig, Side};
 use crate::labs::cap::strings;
-use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
@@ -83,7 +82,7 @@ fn wait(operation: &Operation) -> Option<Tick> {
 /// Returns the operations that have ended, each with that time, in the order of their responses.
 fn by_response(operations: &[Operation]) -> Vec<(Tick, &Operation)> {
     let mut ended: Vec<_> = operations.iter().filter_map(|operation| Some((operation.returned?, operation))).collect();
-    sort_by_time(&mut ended, |(at, _)| *at);
+    ended.sort_by_cached_key(|(at, _)| *at);
     ended
 }
 

@@ -7,8 +7,8 @@ use faultline_model::trace::Trace;
 
 use super::{bank, register};
 use crate::lab_kit::live::{
-    ClientResult, Counter, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus, Simulate,
-    combined_fingerprint, trace_fingerprint,
+    ClientResult, Counter, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus, combined_fingerprint,
+    trace_fingerprint,
 };
 use crate::labs::cap::settings::{CapConfig, LIVE_NODES, Side, Workload};
 use crate::viz::cluster::clients::Summarise;
@@ -43,25 +43,17 @@ fn with_live_nodes(config: &CapConfig) -> CapConfig {
     CapConfig { nodes: LIVE_NODES, ..config.clone() }
 }
 
-fn simulate_register(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel {
-    register::simulate(&with_live_nodes(&phases[0].1), until)
-}
-
 impl LiveRun for CapConfig {
     const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
         match phases[0].1.workload {
-            Workload::Value => simulate_register(phases, until),
+            Workload::Value => register::simulate(&with_live_nodes(&phases[0].1), until),
             Workload::Bank => {
                 let phases: Vec<_> = phases.iter().map(|(from, config)| (*from, with_live_nodes(config))).collect();
                 bank::simulate(&phases, until)
             }
         }
-    }
-
-    fn first_simulate(&self) -> Option<Simulate<Self>> {
-        (self.workload == Workload::Value).then_some(simulate_register)
     }
 
     fn restarting_keys(&self) -> &'static [&'static str] {

@@ -14,7 +14,6 @@ use crate::labs::cap::settings::Side;
 use crate::viz::cluster::actions::{UserAction, fault_labels};
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::LabData;
-use crate::viz::time_order::sort_by_time;
 
 /// How a request ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,7 +66,7 @@ enum Rules {
 impl Responses {
     /// Wraps a system's responses. `homes` has the server of each client of a live run, and is empty for a finite run.
     pub fn lab_data(side: Side, homes: &'static [u8], mut all: Vec<Response>, measures: Measures) -> LabData {
-        sort_by_time(&mut all, |response| response.returned);
+        all.sort_by_cached_key(|response| response.returned);
         let rules = if homes.is_empty() { Rules::Finite } else { Rules::Live { homes } };
         LabData::new(Responses { side, rules, all, measures })
     }

@@ -25,7 +25,7 @@ pub fn controls(session: &Session<CapConfig>) -> Controls {
     let controls = Controls::default()
         .with("side", system_switch(session))
         .with("network", network_switch(session))
-        .basic_fields(session, if has_amount { &["each"] } else { &[] })
+        .fields(session, if has_amount { &["each"] } else { &[] })
         .with_n_main(if session.mode().step_has_view(ViewOption::SystemOnly) { 1 } else { 3 });
     Controls { lacks: &[Tab::Working], ..controls }
 }

@@ -8,7 +8,6 @@ use super::lane::Lane;
 use super::live::live_lanes;
 use crate::labs::families::settings::FamiliesConfig;
 use crate::viz::playback::Timeline;
-use crate::viz::time_order::sort_by_time;
 
 /// The longest that a finite scenario plays, in seconds.
 const SECONDS_MAX: u64 = 9;
@@ -45,7 +44,7 @@ impl Comparison {
             stops.extend(lane.stores.0.iter().flat_map(|series| series.times()).chain(lane.faults.times()));
             stops.extend(lane.leaderships.iter().flat_map(|leader| [leader.from, leader.to.unwrap_or_default()]));
         }
-        sort_by_time(&mut stops, |at| *at);
+        stops.sort_unstable();
         stops.dedup();
         Comparison { lanes, stops, hop: config.wan_latency + Tick::MILLISECOND, is_live }
     }

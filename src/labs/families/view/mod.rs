@@ -99,7 +99,7 @@ pub fn FamiliesLab() -> Html {
     let priced = if layout.mode == Mode::Play { rest.require().map(|rest| rest.priced) } else { None };
     let choices = |controls: Controls| match priced {
         Some(priced) => priced(&current, &scores, controls),
-        None => controls.basic_fields(&current, &["conflicts", "acks"]),
+        None => controls.fields(&current, &["conflicts", "acks"]),
     };
 
     let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
@@ -204,7 +204,7 @@ fn controls(
 ) -> Controls {
     let mut controls = Controls { lacks: &[Tab::Working], ..Controls::default() };
     if session.mode().is_scripted() {
-        return Controls { result: table, ..choices(controls).basic_fields(session, &["w", "r"]) };
+        return Controls { result: table, ..choices(controls).fields(session, &["w", "r"]) };
     }
 
     if let Some(table) = table {
@@ -216,5 +216,5 @@ fn controls(
     }
 
     let rule = html! { <p class="working"><span>{ with_terms(&strings::reads(&session.config)) }</span></p> };
-    Controls { settings: rule, ..controls.basic_fields(session, &["w", "r"]) }
+    Controls { settings: rule, ..controls.fields(session, &["w", "r"]) }
 }

@@ -1,7 +1,7 @@
 //! The two choices of Play, each with what it does to the scorecard.
 
 use crate::lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
-use crate::lab_kit::controls::{Controls, basic_field};
+use crate::lab_kit::controls::{Controls, field};
 use crate::lab_kit::page_state::session::Session;
 use crate::labs::families::run::score::{Grade, Score, Scores};
 use crate::labs::families::settings::FamiliesConfig;
@@ -12,8 +12,8 @@ use crate::ui::icon;
 /// Adds the controls for conflicts and for synchronous followers.
 pub fn with_trade_offs(session: &Session<FamiliesConfig>, scores: &Scores, controls: Controls) -> Controls {
     controls
-        .with("conflicts", trade_off(basic_field(session, "conflicts"), &conflict_figures(scores)))
-        .with("acks", trade_off(basic_field(session, "acks"), &leader_figures(scores)))
+        .with("conflicts", trade_off(field(session, "conflicts"), &conflict_figures(scores)))
+        .with("acks", trade_off(field(session, "acks"), &leader_figures(scores)))
 }
 
 /// Sums up the rows of the two designs that have conflicts.

@@ -18,7 +18,6 @@ use crate::viz::cluster::actions::UserAction;
 use crate::viz::cluster::instant::Instant;
 use crate::viz::cluster::view_model::LabData;
 use crate::viz::playback::Timeline;
-use crate::viz::time_order::sort_by_time;
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &MembershipConfig, _: bool) -> FiniteRun {
@@ -54,7 +53,7 @@ impl SubjectTimeline {
         let shown =
             events.filter(|(about, at)| *at <= record.end && Focus::new(record, actions, *at).subject == *about);
         let mut stops: Vec<Tick> = shown.map(|(_, at)| at).chain(actions.iter().map(|action| action.at)).collect();
-        sort_by_time(&mut stops, |at| *at);
+        stops.sort_unstable();
         SubjectTimeline { stops, end: record.end, interval: record.protocol.interval }
     }
 }

@@ -22,7 +22,6 @@ use crate::ui::format::milliseconds;
 use crate::viz::cluster::clients::Summarise;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::cluster::view_model::LabData;
-use crate::viz::time_order::sort_by_time;
 
 const ONE_MONITOR: LiveStrings = LiveStrings {
     rows: &["Down", "Detected (ms)", "False\u{a0}positive", "You"],
@@ -194,7 +193,7 @@ fn summarise(results: &[ClientResult], _: Tick) -> Vec<(String, bool)> {
 /// Returns when a server is up and when it is down.
 fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
     let mut times: Vec<Tick> = steps.iter().map(|step| step.at).chain([Tick::ZERO]).collect();
-    sort_by_time(&mut times, |at| *at);
+    times.sort_unstable();
     let mut views = TimeSeries::default();
     for at in times {
         views.push(at, ServerView { is_down: last_transition(steps, server, at).is_down, ..ServerView::default() });

@@ -11,7 +11,6 @@ use faultline_model::trace::{DeliveryStatus, MessageRecord};
 use super::observations::{Mark, Transition, WatchVerdict, cause, detection, false_positive, last_transition, name};
 use crate::lab_kit::live::{TimeSeries, lost_at};
 use crate::labs::membership::settings::MembershipConfig;
-use crate::viz::time_order::sort_by_time;
 
 /// The monitor's index, which is also the number of servers that it watches.
 pub const MONITOR: u8 = 3;
@@ -74,7 +73,7 @@ pub fn observe(
     sentences.extend(steps.iter().filter_map(|step| Some((step.at, about_monitor(step, steps)?.to_owned()))));
     let changes_while_down = phases.iter().map(|(at, _)| *at).filter(|at| is_monitor_down(steps, *at));
     sentences.extend(changes_while_down.map(|at| (at, MONITOR_DOWN.to_owned())));
-    sort_by_time(&mut sentences, |(at, _)| *at);
+    sentences.sort_by_cached_key(|(at, _)| *at);
     let mut narration = TimeSeries::default();
     for (at, sentence) in sentences {
         narration.restate(at, sentence);
@@ -176,7 +175,7 @@ impl MonitoredRun<'_> {
         let mut all = vec![(Tick::ZERO, Event::Reset)];
         all.extend(resets.map(|step| (step.at, Event::Reset)));
         all.extend(delivered.filter_map(|record| Some((record.ended?, Event::Heard))));
-        sort_by_time(&mut all, |(at, _)| *at);
+        all.sort_by_cached_key(|(at, _)| *at);
         all.extend(self.overdue_events(&all));
 
         let lost = heartbeats().filter(|record| record.fate == DeliveryStatus::Lost);
@@ -186,7 +185,7 @@ impl MonitoredRun<'_> {
                 all.push((change.at, Event::Declared(index)));
             }
         }
-        sort_by_time(&mut all, |(at, _)| *at);
+        all.sort_by_cached_key(|(at, _)| *at);
         all
     }
 

@@ -7,7 +7,7 @@ use crate::content::{self, ViewOption};
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::Lockable;
-use crate::lab_kit::controls::{basic_field, field, wrapper_classes};
+use crate::lab_kit::controls::{field, wrapper_classes};
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::settings::setting::Config;
@@ -39,12 +39,12 @@ fn detector_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => return timeout_controls(session),
-        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session, basic_field),
+        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session, field),
         DetectorKind::Swim => &["helpers", "patience", "servers"],
         DetectorKind::Timeout => &["servers"],
         DetectorKind::Accrual => &["servers", "phi", "assume"],
     };
-    Controls::default().basic_fields(session, keys)
+    Controls::default().fields(session, keys)
 }
 
 /// Returns the [`controls`] with the lab's only text field, which no live run has.

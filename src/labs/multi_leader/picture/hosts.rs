@@ -94,7 +94,7 @@ fn page_picture(host: &PictureHost<MultiConfig>) -> DrawPicture {
         let presses = if on_press.is_some() { presses.clone() } else { Presses::default() };
         let scene = CityScene {
             inputs: Inputs { presses, on_press, has_menus },
-            spotlight: canvas.spotlight.as_ref().map(|lighting| lighting.spotlight()),
+            spotlight: canvas.spotlight.as_deref(),
             ..scene(&canvas.instant(at), has_cart, is_narrow)
         };
         html! { <div class="squared">{ scene.view(canvas.label.to_owned()) }</div> }
@@ -137,7 +137,7 @@ pub fn static_picture(config: &MultiConfig, is_narrow: bool) -> Html {
 
 /// Describes the picture in plain sentences.
 pub fn describe(canvas: &Canvas, at: Tick, has_cart: bool) -> String {
-    let spotlight = canvas.spotlight.as_ref().map(|lighting| lighting.spotlight());
+    let spotlight = canvas.spotlight.as_deref();
     let is_narrow = false;
     CityScene { spotlight, ..scene(&canvas.instant(at), has_cart, is_narrow) }.description()
 }

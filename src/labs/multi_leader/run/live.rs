@@ -19,7 +19,7 @@ use faultline_model::world::Setup;
 use super::record::{Recorder, RunRecord};
 use crate::lab_kit::live::{
     ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MessageGlyph, Panel, READ_WRITE_GUARANTEES,
-    REFUSED, ServerView, Simulate, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops,
+    REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops,
     trace_fingerprint, with_clients,
 };
 use crate::labs::multi_leader::settings::MultiConfig;
@@ -66,11 +66,6 @@ impl LiveRun for MultiConfig {
         let facts = Rc::new(facts.with_discards::<MultiLeader>(&run.replicas));
         let record = recorder.finish(&trace, facts.clone());
         view_model(trace, facts, servers, record)
-    }
-
-    /// The story is a finite scenario, so live runs load with the tabs.
-    fn first_simulate(&self) -> Option<Simulate<Self>> {
-        None
     }
 
     fn hash_traces(traces: &[AnyTrace]) -> String {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::controls::main_controls;
 use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::basic_field;
+use crate::lab_kit::controls::field;
 use crate::lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
 use crate::lab_kit::live::{Participant, user_actions};
 use crate::lab_kit::page_state::session::Session;
@@ -36,7 +36,7 @@ pub fn controls(session: &Session<MultiConfig>) -> Controls {
     }
 
     let controls = Controls::default()
-        .with("conflicts", trade_off(basic_field(session, "conflicts"), &figures(config.conflicts)))
+        .with("conflicts", trade_off(field(session, "conflicts"), &figures(config.conflicts)))
         .with("do", link_button(session))
         .fields(session, &["sites", "between", "topology"])
         .with_n_main(2);

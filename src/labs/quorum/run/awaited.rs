@@ -6,13 +6,12 @@ use faultline_model::tick::Tick;
 
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::viz::cluster::view_model::{QuorumKind, Quorums, TimeSeries};
-use crate::viz::time_order::sort_by_time;
 
 /// Completes the quorums that have `answered` over time. `phases` lists the settings with the time from which they apply.
 pub fn with_awaited(answered: &TimeSeries<Quorums>, phases: &[(Tick, QuorumConfig)]) -> TimeSeries<Quorums> {
     let steps = &phases[0].1.scenario.steps;
     let mut times: Vec<Tick> = answered.times().chain(steps.iter().map(|step| step.at)).collect();
-    sort_by_time(&mut times, |at| *at);
+    times.sort_unstable();
 
     let mut series = TimeSeries::default();
     for at in times {

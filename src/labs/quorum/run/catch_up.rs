@@ -7,7 +7,6 @@ use faultline_model::trace::{DeliveryStatus, Payload, Trace};
 
 use crate::lab_kit::live::{Participant, TimeSeries};
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
-use crate::viz::time_order::sort_by_time;
 
 const READ_REPAIR: Term = Term { text: "read repair", id: "read-repair", tone: Tone::Highlight };
 const HANDOFF: Term = Term { text: "hinted handoff", id: "hinted-handoff", tone: Tone::Highlight };
@@ -99,7 +98,7 @@ impl CatchUp {
     /// Returns the labels of the transfers' receivers, together with the `overlaps` of other servers.
     pub fn labels(&self, overlaps: &TimeSeries<Option<Label>>) -> TimeSeries<Vec<Label>> {
         let mut times: Vec<Tick> = self.transfers.times().chain(overlaps.times()).collect();
-        sort_by_time(&mut times, |at| *at);
+        times.sort_unstable();
         let mut series = TimeSeries::default();
         for at in times {
             let transfer = self.transfers.at(at).copied().flatten();

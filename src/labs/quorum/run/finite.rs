@@ -25,7 +25,6 @@ use crate::viz::captions::result_sentence;
 use crate::viz::cluster::view_model::LabData;
 use crate::viz::names::Names;
 use crate::viz::narrated::Narrated;
-use crate::viz::time_order::sort_by_time;
 use crate::viz::wording::{Outlook, Wording};
 
 /// Runs a finite scenario.
@@ -100,7 +99,7 @@ fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Op
 fn own_values(protocol: &WithOptions, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
     let reads = operations.iter().filter(|operation| !operation.action.is_write());
     let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
-    sort_by_time(&mut reads, |(at, _)| *at);
+    reads.sort_by_cached_key(|(at, _)| *at);
 
     let mut world = World::new(protocol, setup);
     let mut values = vec![Vec::new(); operations.len()];

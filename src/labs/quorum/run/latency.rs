@@ -8,7 +8,6 @@ use faultline_model::tick::Tick;
 use super::report::strict;
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::ui::format::join_words;
-use crate::viz::time_order::sort_by_time;
 
 /// The time to a read quorum and to a write quorum, without faults.
 pub struct Waits {
@@ -36,7 +35,7 @@ pub fn in_ms(time: Tick) -> String {
 /// Returns the replicas' round trips, the quickest first.
 pub fn arrivals(config: &QuorumConfig) -> Vec<Tick> {
     let mut times: Vec<Tick> = (0..config.n).map(|replica| config.round_trips.of(replica)).collect();
-    sort_by_time(&mut times, |time| *time);
+    times.sort_unstable();
     times
 }
 

@@ -25,7 +25,6 @@ use crate::labs::quorum::settings::QuorumConfig;
 use crate::ui::format::pluralise;
 use crate::viz::cluster::view_model::{AnyTrace, LabData, TextCard};
 use crate::viz::names::Names;
-use crate::viz::time_order::sort_by_time;
 
 /// A message stays in the picture for three times this long, for each unit of the time scale.
 const FLIGHT_PER_SCALE: Tick = Tick::from_millis(20);
@@ -115,7 +114,7 @@ fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators, in
 /// Adds the notes that the settings give a server at each time. A spare serves none of the data that it once had.
 fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, QuorumConfig)]) -> TimeSeries<ServerView> {
     let mut times: Vec<Tick> = views.times().chain(phases.iter().map(|(from, _)| *from)).collect();
-    sort_by_time(&mut times, |at| *at);
+    times.sort_unstable();
     let mut noted = TimeSeries::default();
     for at in times {
         let (_, config) = phases.iter().rfind(|(from, _)| *from <= at).unwrap_or(&phases[0]);

@@ -26,8 +26,8 @@ type QuorumSession = Session<QuorumConfig>;
 pub fn sizes(session: &QuorumSession) -> Controls {
     let config = &session.config;
     let mut controls = match config.counting {
-        Counting::Replicas => Controls::default().basic_fields(session, &["n", "w", "r"]),
-        Counting::Votes(_) => Controls::default().basic_fields(&rerunning(session), &["w", "r"]),
+        Counting::Replicas => Controls::default().fields(session, &["n", "w", "r"]),
+        Counting::Votes(_) => Controls::default().fields(&rerunning(session), &["w", "r"]),
         Counting::Sets(_) => Controls::default(),
     }
     .with_n_main(3);

@@ -1,5 +1,7 @@
 //! The geometry of the Raft picture: clients on top, the servers in a ring, and the log table beside or below them.
 
+use std::f64::consts::TAU;
+
 use crate::lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
 use crate::viz::cluster::cast::Cast;
 use crate::viz::cluster::labels::Anchor;
@@ -181,11 +183,8 @@ fn link_clients(layout: &mut ClusterLayout, routes: &[(u8, u8)]) {
 
 /// Returns the unit vector from the centre of the ring to a server, clockwise from the top.
 fn direction(server: u8, n_servers: u8) -> Point {
-    // The cosine and sine of a full turn divided by 3 to 7. A table keeps trigonometry out of the first chunk.
-    const TURNS: [Point; 5] =
-        [(-0.5, 0.866_025), (0.0, 1.0), (0.309_017, 0.951_057), (0.5, 0.866_025), (0.623_49, 0.781_831)];
-    let (cos, sin) = TURNS[usize::from(n_servers.clamp(3, 7)) - 3];
-    (0..server).fold((0.0, -1.0), |(x, y), _| (x * cos - y * sin, x * sin + y * cos))
+    let (sin, cos) = (TAU * f64::from(server) / f64::from(n_servers)).sin_cos();
+    (sin, -cos)
 }
 
 /// Lays out the ring alone, for a recording, which has no logs. It has the wide layout on every screen.

@@ -264,8 +264,7 @@ impl LogTable {
         let what: String = what.chars().take(if height > 30.0 && width > 28.0 { 4 } else { 0 }).collect();
         let small = self.area.small_font();
         let room = (width * 0.9).min(if what.is_empty() { height * 0.8 } else { height * 0.52 });
-        // `clamp` would link float formatting, for its panic message.
-        let size = room.max(small).min(19.0);
+        let size = room.clamp(small, 19.0);
         let term_y = if what.is_empty() { y + size * 0.35 } else { y - 0.5 };
         html! {
             <g {class}>

@@ -11,7 +11,6 @@ use crate::lab_kit::live::server_list;
 use crate::lab_kit::why::Milestone;
 use crate::labs::raft::settings::RaftConfig;
 use crate::viz::cluster::labels::{Term, Tone};
-use crate::viz::time_order::sort_by_time;
 
 const NEW_LEADER: Term = Term { text: "new leader", id: "leader-election", tone: Tone::Highlight };
 const SPLIT_VOTE: Term = Term { text: "split vote", id: "leader-election", tone: Tone::Failure };
@@ -38,7 +37,7 @@ pub fn milestones(history: &ClusterHistory) -> Vec<Milestone> {
     let won = history.elections.iter().filter(|election| election.at > Tick::ZERO);
     let mut all: Vec<Milestone> = won.map(|election| new_leader(election, n_servers)).collect();
     all.extend(split_votes(history).iter().map(split_vote));
-    sort_by_time(&mut all, |milestone| milestone.at);
+    all.sort_by_cached_key(|milestone| milestone.at);
     all
 }
 
@@ -55,7 +54,7 @@ fn split_vote(SplitVote { at, term, candidates }: &SplitVote) -> Milestone {
 
 fn split_votes(history: &ClusterHistory) -> Vec<SplitVote> {
     let mut ends = candidacy_ends(history);
-    sort_by_time(&mut ends, |(at, _)| *at);
+    ends.sort_by_cached_key(|(at, _)| *at);
 
     let mut splits = Vec::new();
     let mut seen_terms: Vec<u16> = history.elections.iter().map(|election| election.term).collect();
@@ -119,7 +118,7 @@ impl FirstElections {
 
         let n_split = runs.iter().filter(|run| !split_votes(run).is_empty()).count();
         let mut waits: Vec<Tick> = runs.iter().filter_map(|run| Some(run.elections.first()?.at)).collect();
-        sort_by_time(&mut waits, |wait| *wait);
+        waits.sort_unstable();
         FirstElections { n_split, median_wait: waits.get(N_TRIES / 2).copied(), length }
     }
 }

@@ -8,7 +8,6 @@ use faultline_model::trace::{EventKind, Trace};
 use super::history::{ClusterHistory, Election, Status};
 use crate::lab_kit::live::{CompletedOp, Participant, TimeSeries, participant_name, server_list};
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
-use crate::viz::time_order::sort_by_time;
 
 const CANDIDATE: Term = Term { text: "candidate", id: "leader-election", tone: Tone::Highlight };
 const LEADER: Term = Term { text: "leader", id: "leader", tone: Tone::Plain };
@@ -164,7 +163,7 @@ fn is_split_brain(history: &ClusterHistory, at: Tick) -> bool {
 pub fn labels(history: &ClusterHistory) -> TimeSeries<Vec<Label>> {
     let repairs_end = history.overwritten.iter().map(|entry| entry.at + REPAIR_DURATION);
     let mut times: Vec<Tick> = history.servers.iter().flat_map(TimeSeries::times).chain(repairs_end).collect();
-    sort_by_time(&mut times, |at| *at);
+    times.sort_unstable();
     let mut labels = TimeSeries::default();
     for at in times {
         let highest = (0..history.n_servers()).filter_map(|server| leads(history, server, at)).max();

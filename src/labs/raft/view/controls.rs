@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::basic_fields;
+use crate::lab_kit::controls::fields;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::settings::setting::Config;
 use crate::labs::raft::settings::{RULES, RaftConfig};
@@ -22,7 +22,7 @@ pub fn controls(session: &Session<RaftConfig>) -> Controls {
         return controls;
     }
     let switches = html! {
-        <div class="whole-row" role="group" aria-label={strings::RULES}>{ basic_fields(session, "rules", RULES) }</div>
+        <div class="whole-row" role="group" aria-label={strings::RULES}>{ fields(session, "rules", RULES) }</div>
     };
     // The list changes all rules at once, so a lock on one of them needs the switches.
     if !session.access.can_replace_scene || RULES.iter().any(|key| session.is_fixed(key)) {

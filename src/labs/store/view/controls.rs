@@ -37,8 +37,7 @@ pub fn controls(session: &Session<StoreConfig>) -> Controls {
             .with("place", brief_placement(session))
     } else {
         let replicas = Controls::default().with("n", stepper(session, "n", "Replicas"));
-        with_cluster_sizes(replicas.basic_fields(session, &["w", "r"]), session)
-            .with("place", placement_switch(session))
+        with_cluster_sizes(replicas.fields(session, &["w", "r"]), session).with("place", placement_switch(session))
     };
     controls.settings = sizes_hint(&session.config);
 

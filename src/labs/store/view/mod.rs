@@ -184,7 +184,7 @@ impl Page {
             keys: self.scenario_keys(),
             is_asking: self.session.mode().is_asking(),
             data_gb: self.exhibit.as_ref().and_then(|exhibit| exhibit.data_gb),
-            spotlight: why.spotlight.as_ref().map(|lighting| lighting.spotlight().clone()),
+            spotlight: why.spotlight.as_deref().cloned(),
             input: can_press.then(|| self.input(on_press)),
         }
     }

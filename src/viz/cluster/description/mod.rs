@@ -82,7 +82,7 @@ impl SystemState<'_> {
 
     fn labels(&self) -> Vec<Label> {
         match &self.canvas.spotlight {
-            Some(lighting) if lighting.spotlight().system == self.index => lighting.labels(&[]),
+            Some(spotlight) if spotlight.system == self.index => spotlight.labels(&[]),
             Some(_) => Vec::new(),
             None => self.panel.labels.at(self.at).cloned().unwrap_or_default(),
         }

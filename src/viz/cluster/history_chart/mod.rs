@@ -172,7 +172,6 @@ impl ChartGeometry {
 
         let playhead_x = self.prelude + self.length(chart.at);
         if chart.is_past && playhead_x < latest + 20.0 {
-            // `clamp` would link float formatting, for its panic message.
             (playhead_x - plot_width / 2.0).max(0.0).min(latest)
         } else {
             latest

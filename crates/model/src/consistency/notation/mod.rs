@@ -106,9 +106,7 @@ impl History {
 /// key.
 pub fn resolve_nil_spellings(records: &mut [Record], nil: &str) {
     let writes = records.iter().map(|record| &record.op).filter(|op| op.writes() && is_spelling(&op.value));
-    // Collecting a set would link in a sort.
-    let mut written = BTreeSet::new();
-    written.extend(writes.map(|op| (op.key.clone(), op.value.clone())));
+    let written: BTreeSet<_> = writes.map(|op| (op.key.clone(), op.value.clone())).collect();
     for Record { op, .. } in records.iter_mut().filter(|record| record.op.reads()) {
         let seen = if op.kind == OpKind::Cas { &mut op.expected } else { &mut op.value };
         if is_spelling(seen) && !written.contains(&(op.key.clone(), seen.clone())) {

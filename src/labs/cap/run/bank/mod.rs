@@ -30,7 +30,6 @@ use crate::labs::cap::strings;
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::requests::{RequestKind, RequestSpan};
 use crate::viz::cluster::view_model::AnyTrace;
-use crate::viz::time_order::sort_by_time;
 
 /// Simulated duration of a month.
 const MONTH: Tick = Tick::from_millis(56);
@@ -271,7 +270,7 @@ impl BankBuilder {
     fn add_payouts(&mut self, statement: &Statement) {
         let Statement { from, each, withdrawals, .. } = *statement;
         let mut payments: Vec<(u8, Withdrawal)> = (0..).zip(withdrawals).filter(|(_, it)| it.is_paid()).collect();
-        sort_by_time(&mut payments, |(_, payment)| payment.at());
+        payments.sort_by_cached_key(|(_, payment)| payment.at());
 
         let mut paid = Vec::new();
         self.meter.push(from, statement.meter(&paid));
@@ -298,7 +297,7 @@ impl BankBuilder {
             lab_data: Responses::lab_data(side, &HOMES, self.responses, measures),
             ..self.panel
         };
-        sort_by_time(&mut panel.hops, |hop| hop.sent);
+        panel.hops.sort_by_cached_key(|hop| hop.sent);
         panel
     }
 }

@@ -6,7 +6,6 @@ use super::Round;
 use super::replies::Reply;
 use crate::viz::cluster::labels::{Anchor, Label, Term, Tone};
 use crate::viz::cluster::view_model::{Quorums, TimeSeries};
-use crate::viz::time_order::sort_by_time;
 
 const OVERLAP: Term = Term { text: "quorum overlap", id: "quorum-overlap", tone: Tone::Highlight };
 
@@ -55,7 +54,7 @@ fn events_by_time(rounds: &[Round]) -> Vec<(Tick, &Round, RoundEvent<'_>)> {
         }
         events.extend(round.operation.returned.map(|returned| (returned, round, RoundEvent::End)));
     }
-    sort_by_time(&mut events, |(at, ..)| *at);
+    events.sort_by_cached_key(|(at, ..)| *at);
     events
 }
 

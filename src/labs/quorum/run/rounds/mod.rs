@@ -21,7 +21,6 @@ pub use self::progress::with_progress;
 use self::replies::{Reply, owners, senders};
 use crate::lab_kit::sim::narration::violations::all_of;
 use crate::viz::cluster::actions::server_list;
-use crate::viz::time_order::sort_by_time;
 
 /// Who collects the replies to a request, as the picture shows it.
 #[derive(Clone, Copy)]
@@ -125,7 +124,7 @@ impl QuorumTrace<'_> {
 
         let n_needed = match custom_quorum {
             Some(custom_quorum) => {
-                sort_by_time(&mut replies, |reply| reply.arrived);
+                replies.sort_by_cached_key(|reply| reply.arrived);
                 replies::n_until_met(&replies, custom_quorum)
             }
             None => size.into(),

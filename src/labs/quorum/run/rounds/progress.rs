@@ -4,14 +4,13 @@ use faultline_model::tick::Tick;
 
 use super::Round;
 use crate::viz::cluster::view_model::{Expression, QuorumKind, SecondLine, Speech, TimeSeries};
-use crate::viz::time_order::sort_by_time;
 
 /// Adds the progress of a client's requests to what it has `said`. `tells_times` adds how long each success took.
 pub fn with_progress(said: &TimeSeries<Speech>, rounds: &[Round], client: u8, tells_times: bool) -> TimeSeries<Speech> {
     let own: Vec<&Round> = rounds.iter().filter(|round| round.operation.client == client).collect();
     let arrivals = own.iter().flat_map(|round| round.replies.iter().map(|reply| reply.arrived));
     let mut times: Vec<Tick> = said.times().chain(arrivals).collect();
-    sort_by_time(&mut times, |at| *at);
+    times.sort_unstable();
 
     let mut series = TimeSeries::default();
     for at in times {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::QuorumSession;
 use super::pair_map::pair_map;
-use crate::lab_kit::controls::{Controls, basic_field};
+use crate::lab_kit::controls::{Controls, field};
 use crate::lab_kit::page_state::Mode;
 use crate::labs::quorum::picture::read_outs::ReadOuts;
 use crate::labs::quorum::run::prices::{Prices, Staleness};
@@ -23,9 +23,9 @@ pub fn controls(session: &QuorumSession) -> Option<Controls> {
     let read_outs = ReadOuts::at(config, last_action)?;
 
     let mut controls = Controls::default()
-        .with("n", read_outs.crashes.beside(basic_field(session, "n")))
-        .with("w", read_outs.write_wait.beside(basic_field(session, "w")))
-        .with("r", read_outs.read_wait.beside(basic_field(session, "r")))
+        .with("n", read_outs.crashes.beside(field(session, "n")))
+        .with("w", read_outs.write_wait.beside(field(session, "w")))
+        .with("r", read_outs.read_wait.beside(field(session, "r")))
         .with_n_main(3);
 
     let has_overlap = read_outs.prices.staleness == Staleness::Never;

@@ -5,12 +5,15 @@
 
 use std::fmt;
 
+use time::{Date, Month, OffsetDateTime};
+
 const MINUTE_MS: i64 = 60_000;
 pub const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
 /// A study day starts at 04:00, so that studying past midnight counts towards the evening before.
 const DAY_START_MS: i64 = 4 * 60 * MINUTE_MS;
 /// The largest timestamp of a JavaScript `Date`. Anything above it is corrupt.
 const TIMESTAMP_MAX: u64 = 8_640_000_000_000_000;
+const EPOCH_JULIAN_DAY: i32 = OffsetDateTime::UNIX_EPOCH.to_julian_day();
 
 /// A timestamp with the local UTC offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,16 +27,6 @@ pub struct LocalTime {
 /// A local study day, counted from 1 January 1970.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Day(pub i64);
-
-/// A Gregorian calendar date.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Date {
-    pub year: i64,
-    /// 1 to 12.
-    pub month: usize,
-    /// 1 to 31.
-    pub day: i64,
-}
 
 impl LocalTime {
     /// Returns the local study day.
@@ -64,17 +57,13 @@ impl LocalTime {
 impl Day {
     /// Parses a `YYYY-MM-DD` date.
     pub fn parse(text: &str) -> Option<Day> {
-        let mut numbers = text.splitn(3, '-').map(|part| part.parse::<i16>().ok());
-        let [year, month, day] = [(); 3].map(|()| numbers.next().flatten().map(i64::from));
-        let month = month?;
-        let day = day?;
-        let (year, from_march) = if month > 2 { (year?, month - 3) } else { (year? - 1, month + 9) };
-        let era = year.div_euclid(400);
-        let year_of_era = year.rem_euclid(400);
-        let day_of_year = (153 * from_march + 2) / 5 + day - 1;
-        let day_of_era = 365 * year_of_era + year_of_era / 4 - year_of_era / 100 + day_of_year;
-        // Invalid dates, such as 30 February, do not round-trip.
-        Some(Day(era * 146_097 + day_of_era - 719_468)).filter(|day| day.to_string() == text)
+        let (year, month_and_day) = text.split_once('-')?;
+        let (month, day) = month_and_day.split_once('-')?;
+        let month = Month::try_from(month.parse::<u8>().ok()?).ok()?;
+        let date = Date::from_calendar_date(year.parse().ok()?, month, day.parse().ok()?).ok()?;
+
+        let day = Day((date.to_julian_day() - EPOCH_JULIAN_DAY).into());
+        (day.to_string() == text).then_some(day)
     }
 
     /// Adds a number of days.
@@ -89,33 +78,21 @@ impl Day {
 
     /// Returns the day of the week, where 0 is Monday.
     pub fn weekday(self) -> usize {
-        // 1 January 1970 was a Thursday.
-        (self.0 + 3).rem_euclid(7) as usize
+        self.date().weekday().number_days_from_monday().into()
     }
 
-    /// Converts to a Gregorian date. Uses years that start in March, so that the leap day comes last (Hinnant,
-    /// "chrono-compatible low-level date algorithms").
+    /// Converts to a calendar date. A day outside the calendar, from a corrupt timestamp, becomes its last.
     pub fn date(self) -> Date {
-        let z = self.0 + 719_468;
-        let era = z.div_euclid(146_097);
-        let day_of_era = z.rem_euclid(146_097);
-        let year_of_era = (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-        let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-        let from_march = (5 * day_of_year + 2) / 153;
-        let month = if from_march < 10 { from_march + 3 } else { from_march - 9 };
-        Date {
-            year: year_of_era + era * 400 + i64::from(month <= 2),
-            month: month as usize,
-            day: day_of_year - (153 * from_march + 2) / 5 + 1,
-        }
+        let julian_day = i32::try_from(self.0 + i64::from(EPOCH_JULIAN_DAY)).ok();
+        julian_day.and_then(|day| Date::from_julian_day(day).ok()).unwrap_or(Date::MAX)
     }
 }
 
 /// Formats as `<input type="date">` does: `2027-02-01`.
 impl fmt::Display for Day {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Date { year, month, day } = self.date();
-        write!(f, "{year:04}-{month:02}-{day:02}")
+        let (year, month, day) = self.date().to_calendar_date();
+        write!(f, "{year:04}-{:02}-{day:02}", u8::from(month))
     }
 }
 
@@ -140,7 +117,7 @@ mod tests {
             ("half past four in Kolkata", at(23, 0), 330, 22),
         ] {
             let date = LocalTime { at, utc_offset_min }.day().date();
-            assert_eq!(date, Date { year: 2026, month: 11, day }, "{name}");
+            assert_eq!(date.to_calendar_date(), (2026, Month::November, day), "{name}");
         }
     }
 
@@ -170,7 +147,7 @@ mod tests {
         for at in [0, TIMESTAMP_MAX, u64::MAX] {
             for utc_offset_min in [i16::MIN, 0, i16::MAX] {
                 let time = LocalTime { at, utc_offset_min };
-                assert!(time.day().date().month <= 12 && time.day().since(time.day()) == 0);
+                assert!(time.day().weekday() < 7 && time.day().since(time.day()) == 0);
             }
         }
         assert_eq!(Day(5).since(Day(9)), 0);
@@ -187,7 +164,7 @@ mod tests {
             (47_540, 2100, 2, 28, 6),
             (47_541, 2100, 3, 1, 0),
         ] {
-            assert_eq!(Day(day).date(), Date { year, month, day: date }, "{day}");
+            assert_eq!(Day(day).to_string(), format!("{year}-{month:02}-{date:02}"), "{day}");
             assert_eq!(Day(day).weekday(), weekday, "{day}");
         }
     }
@@ -207,7 +184,7 @@ mod tests {
 
     #[test]
     fn a_calendar_day_starts_at_midnight() {
-        let day = |at| LocalTime { at, utc_offset_min: 0 }.calendar_day().date().day;
+        let day = |at| LocalTime { at, utc_offset_min: 0 }.calendar_day().date().day();
         assert_eq!([at(0, -1), at(0, 0), at(2, 52), at(23, 59)].map(day), [20, 21, 21, 21]);
     }
 }

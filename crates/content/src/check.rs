@@ -637,25 +637,9 @@ impl SourceSpan {
 }
 
 pub(crate) fn unknown_id_message(kind: &str, id: &str, ids: &BTreeSet<&str>) -> String {
-    let nearest = ids.iter().min_by_key(|known| edit_distance(known, id));
+    let nearest = ids.iter().min_by_key(|known| strsim::levenshtein(known, id));
     match nearest {
         Some(nearest) => format!("names the {kind} `{id}`, which does not exist; the nearest is `{nearest}`"),
         None => format!("names the {kind} `{id}`, which does not exist"),
     }
-}
-
-/// Returns the edit distance between two ids (Levenshtein 1966).
-fn edit_distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, from) in a.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, to) in b.iter().enumerate() {
-            let substituted = diagonal + usize::from(from != *to);
-            diagonal = row[j + 1];
-            row[j + 1] = substituted.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }

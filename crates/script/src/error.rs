@@ -37,30 +37,9 @@ impl std::error::Error for ScriptError {}
 
 /// Returns the closest known name within an edit distance of 1, or 2 for a long name.
 pub fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let chars: Vec<char> = name.chars().collect();
-    let near = known.map(|word| (edit_distance(&chars, word), word)).min()?;
-    let allowed = if chars.len() > 5 { 2 } else { 1 };
+    let near = known.map(|word| (strsim::osa_distance(name, word), word)).min()?;
+    let allowed = if name.chars().count() > 5 { 2 } else { 1 };
     Some(near).filter(|(n_edits, word)| *n_edits <= allowed && *n_edits < word.len()).map(|(_, word)| word)
-}
-
-/// Returns the edit distance, counting a transposition of adjacent characters as one edit (Damerau 1964).
-fn edit_distance(from: &[char], to: &str) -> usize {
-    let to: Vec<char> = to.chars().collect();
-    let mut rows: [Vec<usize>; 3] = [Vec::new(), Vec::new(), (0..=to.len()).collect()];
-    for i in 1..=from.len() {
-        rows.rotate_left(1);
-        let mut row = vec![i];
-        for j in 1..=to.len() {
-            let substitution = rows[1][j - 1] + usize::from(from[i - 1] != to[j - 1]);
-            let mut best = substitution.min(rows[1][j] + 1).min(row[j - 1] + 1);
-            if i > 1 && j > 1 && from[i - 1] == to[j - 2] && from[i - 2] == to[j - 1] {
-                best = best.min(rows[0][j - 2] + 1);
-            }
-            row.push(best);
-        }
-        rows[2] = row;
-    }
-    rows[2][to.len()]
 }
 
 #[cfg(test)]

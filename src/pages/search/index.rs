@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 use super::entries::{Entry, Kind, entries};
 use super::quantities::subject_of;
-use super::stemming::{edit_distance, is_question, is_significant, stem, stems_of, tokenise};
+use super::stemming::{is_question, is_significant, stem, stems_of, tokenise};
 
 /// The score of a question that has exactly the typed words.
 const EXACT_QUESTION: usize = 1_000;
@@ -236,7 +236,7 @@ impl Index {
                     && known.chars().next() == word.chars().next()
                     && known.len().abs_diff(word.len()) < min_distance
                 {
-                    let n = edit_distance(word, &known);
+                    let n = strsim::osa_distance(word, &known);
                     if n < min_distance {
                         min_distance = n;
                         nearest = Some(known);

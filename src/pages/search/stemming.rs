@@ -60,27 +60,6 @@ fn strip_any_suffix<'a>(word: &'a str, suffixes: &[&str]) -> &'a str {
     stripped.filter(|rest| rest.len() > 2).unwrap_or(word)
 }
 
-/// Computes the restricted Damerau–Levenshtein distance: insertions, deletions, substitutions and adjacent
-/// transpositions.
-pub fn edit_distance(a: &str, b: &str) -> usize {
-    let a: Vec<char> = a.chars().collect();
-    let b: Vec<char> = b.chars().collect();
-    let mut rows = vec![(0..=b.len()).collect::<Vec<usize>>()];
-    for i in 1..=a.len() {
-        let mut row = vec![i];
-        for j in 1..=b.len() {
-            let above = &rows[i - 1];
-            let mut distance = (above[j] + 1).min(row[j - 1] + 1).min(above[j - 1] + usize::from(a[i - 1] != b[j - 1]));
-            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
-                distance = distance.min(rows[i - 2][j - 2] + 1);
-            }
-            row.push(distance);
-        }
-        rows.push(row);
-    }
-    rows[a.len()][b.len()]
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -105,20 +84,6 @@ mod tests {
         }
         for (a, b) in [("raft", "rate"), ("wal", "walk"), ("cap", "chap"), ("lag", "lead")] {
             assert_ne!(stem(a), stem(b));
-        }
-    }
-
-    #[test]
-    fn edit_distance_counts_typos() {
-        for (a, b, n) in [
-            ("quorum", "quorum", 0),
-            ("quorom", "quorum", 1),
-            ("consistant", "consistent", 1),
-            ("raplicaton", "replication", 2),
-            ("gossip", "gosisp", 1),
-            ("", "ab", 2),
-        ] {
-            assert_eq!((edit_distance(a, b), edit_distance(b, a)), (n, n), "{a} and {b}");
         }
     }
 }

@@ -20,7 +20,7 @@ const TOP: usize = 18;
 /// Formats a day: `21 Nov`.
 pub fn date_name(day: Day) -> String {
     let date = day.date();
-    format!("{} {}", date.day, MONTHS[date.month - 1])
+    format!("{} {}", date.day(), MONTHS[date.month() as usize - 1])
 }
 
 /// Returns the number of days in `n_weeks` full weeks plus the current week so far.
@@ -66,7 +66,7 @@ pub fn heatmap(title: &'static str, counts: &[usize], today: Day) -> Html {
 fn month_label(at: usize, monday: Day) -> Option<Html> {
     let date = monday.date();
     let x = (LEFT + at / 7 * STEP).to_string();
-    (date.day <= 7).then(|| html! { <text key={at} {x} y="11">{ MONTHS[date.month - 1] }</text> })
+    (date.day() <= 7).then(|| html! { <text key={at} {x} y="11">{ MONTHS[date.month() as usize - 1] }</text> })
 }
 
 fn weekday_label(weekday: usize, name: &'static str) -> Html {

@@ -15,11 +15,6 @@ pub fn compress_fast(bytes: &[u8]) -> Vec<u8> {
     compress_at(bytes, CompressionLvl::default())
 }
 
-/// Estimates the size of [`compress`]'s output, in bytes, by using the faster level.
-pub fn estimate_size(bytes: &[u8]) -> u64 {
-    compress_fast(bytes).len() as u64
-}
-
 /// Replaces a file's contents with their compressed form.
 pub fn compress_in_place(path: &Path) -> Result<()> {
     files::write(path, compress(&files::read(path)?))

@@ -1,16 +1,13 @@
 //! Groups wasm modules into files at a low total cost, given a weight for each chunk.
 //!
 //! A chunk pays for every file that contains one of its modules: for the request, and for all of the file's bytes. The
-//! total cost is the weighted sum over all chunks. Finding the minimum is a clustering problem, so two heuristics take
-//! turns: [`merge_greedily`] joins whole groups, and [`move_modules`] corrects it one module at a time.
+//! total cost is the weighted sum over all chunks. Finding the minimum is a clustering problem, so the grouping is greedy.
 
 use fixedbitset::{Block, FixedBitSet};
-use std::{array::from_fn, mem};
+use std::array::from_fn;
 
 /// The cost of one more file, in uncompressed bytes: its request, and the compression that is lost by packing it apart.
 const REQUEST_COST: u64 = 5_500;
-/// The part of that which is the lost compression.
-const SEPARATION_COST: u64 = 1_600;
 
 /// A bit set of chunks, indexed by their position in the list of names.
 pub type ChunkSet = FixedBitSet;
@@ -36,15 +33,14 @@ pub struct ModuleGroup<'a> {
 }
 
 impl<'a> ModuleGroup<'a> {
-    pub fn new(modules: Vec<Module<'a>>) -> Self {
-        let mut chunks = ChunkSet::new();
-        modules.iter().for_each(|module| chunks |= &module.chunks);
-        ModuleGroup { chunks, bytes: modules.iter().map(|module| module.bytes).sum(), modules }
+    fn new(module: Module<'a>) -> Self {
+        ModuleGroup { chunks: module.chunks.clone(), bytes: module.bytes, modules: vec![module] }
     }
 
     /// Lists the modules in the order of their chunk sets, which keeps related code together.
-    pub fn sort(&mut self) {
+    fn sorted(mut self) -> Self {
         self.modules.sort_by(|a, b| a.chunks.ones().rev().cmp(b.chunks.ones().rev()));
+        self
     }
 }
 
@@ -77,54 +73,26 @@ impl SumTable {
 /// The chunks' weights, which are all positive.
 pub struct Weights {
     chunks: SumTable,
-    /// What the bytes of each chunk weigh besides, because it is near its allowance. Requests do not count there.
-    pressures: SumTable,
     /// The weight of the offline cache, which requests every file.
     cache: u64,
-    /// The chunks whose requests count for more than their bytes, and the weight that each adds to a request.
-    request_averse: (Vec<usize>, u64),
 }
 
 impl Weights {
     pub fn new(chunks: &[u64], cache: u64) -> Weights {
-        Weights { chunks: SumTable::new(chunks), pressures: SumTable::new(&[]), cache, request_averse: (Vec::new(), 0) }
+        Weights { chunks: SumTable::new(chunks), cache }
     }
 
-    pub fn with_pressures(self, pressures: &[u64]) -> Weights {
-        Weights { pressures: SumTable::new(pressures), ..self }
-    }
-
-    /// Adds `weight` to every request of each of these chunks.
-    pub fn with_dearer_requests(self, chunks: &ChunkSet, weight: u64) -> Weights {
-        Weights { request_averse: (chunks.ones().collect(), weight), ..self }
-    }
-
-    /// Returns the cost of a file that the union of `sets` loads. A file that no chunk loads does not exist.
+    /// Returns the cost of a file that the union of `sets` loads.
     fn cost<const N: usize>(&self, sets: [&ChunkSet; N], bytes: u64) -> u64 {
         let weight = self.chunks.sum(sets);
-        if weight == 0 {
-            return 0;
-        }
-
-        let (averse, added_weight) = &self.request_averse;
-        let n_averse = averse.iter().filter(|chunk| sets.iter().any(|set| set.contains(**chunk))).count();
-        let request_weight = weight + self.cache + added_weight * n_averse as u64;
-        weight * bytes + request_weight * REQUEST_COST + self.pressures.sum(sets) * (bytes + SEPARATION_COST)
+        weight * bytes + (weight + self.cache) * REQUEST_COST
     }
 }
 
-/// Runs each heuristic once on an existing grouping.
-pub fn improve<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
-    let mut groups = merge_greedily(groups, weights);
-    while move_modules(&mut groups, weights) {}
-    groups.retain(|group| !group.modules.is_empty());
-    groups.iter_mut().for_each(ModuleGroup::sort);
-    groups
-}
-
-/// Merges the most profitable pair of groups until no merge saves more in requests than it costs in unneeded bytes.
-fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
-    let mut merger = GroupMerger::new(groups, weights);
+/// Groups the modules into files. It merges the most profitable pair of groups until no merge saves more in requests than
+/// it costs in unneeded bytes.
+pub fn merge_greedily<'a>(modules: Vec<Module<'a>>, weights: &Weights) -> Vec<ModuleGroup<'a>> {
+    let mut merger = GroupMerger::new(modules, weights);
     let mut partners: Vec<Option<Partner>> = (0..merger.groups.len()).map(|index| merger.best_partner(index)).collect();
 
     while let Some((expected_gain, from, into)) = most_profitable(&partners) {
@@ -142,7 +110,7 @@ fn merge_greedily<'a>(groups: Vec<ModuleGroup<'a>>, weights: &Weights) -> Vec<Mo
         }
     }
 
-    merger.groups.into_iter().flatten().map(|priced| priced.group).collect()
+    merger.groups.into_iter().flatten().map(|priced| priced.group.sorted()).collect()
 }
 
 /// Returns the largest gain, with the index of the group that has it and that of its partner.
@@ -176,8 +144,9 @@ struct GroupMerger<'a, 'w> {
 }
 
 impl<'a, 'w> GroupMerger<'a, 'w> {
-    fn new(groups: Vec<ModuleGroup<'a>>, weights: &'w Weights) -> Self {
-        let groups = groups.into_iter().map(|group| Some(PricedGroup::new(group, weights))).collect();
+    fn new(modules: Vec<Module<'a>>, weights: &'w Weights) -> Self {
+        let groups =
+            modules.into_iter().map(|module| Some(PricedGroup::new(ModuleGroup::new(module), weights))).collect();
         GroupMerger { groups, weights }
     }
 
@@ -210,39 +179,9 @@ impl<'a, 'w> GroupMerger<'a, 'w> {
     }
 }
 
-/// Moves each module to the group in which it costs least, and returns whether any has moved.
-///
-/// A small module joins a group early, to save its own request. That group may then grow, and be loaded by many chunks
-/// that do not need the module.
-fn move_modules(groups: &mut [ModuleGroup], weights: &Weights) -> bool {
-    let mut has_moved = false;
-    for from in 0..groups.len() {
-        for module in groups[from].modules.clone() {
-            let mut others = mem::take(&mut groups[from].modules);
-            others.retain(|other| other.name != module.name);
-            groups[from] = ModuleGroup::new(others);
-            let added_cost = |index: usize| {
-                let ModuleGroup { chunks, bytes, .. } = &groups[index];
-                weights.cost([chunks, &module.chunks], bytes + module.bytes) - weights.cost([chunks], *bytes)
-            };
-            // On a tie the module stays, so that the moves come to an end.
-            let into = (0..groups.len()).min_by_key(|index| (added_cost(*index), *index != from)).unwrap_or(from);
-            groups[into].chunks |= &module.chunks;
-            groups[into].bytes += module.bytes;
-            groups[into].modules.push(module);
-            has_moved |= into != from;
-        }
-    }
-    has_moved
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn group<'a>(modules: &[Module<'a>], weights: &Weights) -> Vec<ModuleGroup<'a>> {
-        improve(modules.iter().map(|module| ModuleGroup::new(vec![module.clone()])).collect(), weights)
-    }
 
     fn module(name: &str, bits: Block, bytes: u64) -> Module<'_> {
         Module { name, chunks: ChunkSet::with_capacity_and_blocks(3, [bits]), bytes }
@@ -258,7 +197,7 @@ mod tests {
     #[test]
     fn merges_small_shared_modules_but_not_large_ones() {
         let check = |modules: &[Module], expected: &[&[&str]]| {
-            assert_eq!(names(&group(modules, &Weights::new(&[1, 1, 1], 0))), expected);
+            assert_eq!(names(&merge_greedily(modules.to_vec(), &Weights::new(&[1, 1, 1], 0))), expected);
         };
         check(&[module("a", 0b011, 100), module("b", 0b111, 100)], &[&["a", "b"]]);
         let large = [module("a", 0b01, 100_000), module("b", 0b10, 100_000), module("c", 0b11, 100_000)];
@@ -268,22 +207,10 @@ mod tests {
     }
 
     #[test]
-    fn dearer_requests_merge_the_files_of_their_chunk() {
-        let modules = [module("a", 0b01, 20_000), module("b", 0b11, 20_000)];
-        let weights = || Weights::new(&[1, 1], 0);
-        assert_eq!(names(&group(&modules, &weights())), [["a"], ["b"]]);
-
-        let first_chunk = ChunkSet::with_capacity_and_blocks(3, [0b01]);
-        assert_eq!(names(&group(&modules, &weights().with_dearer_requests(&first_chunk, 9))), [["a", "b"]]);
-    }
-
-    #[test]
-    fn a_module_leaves_a_file_whose_other_users_do_not_need_it() {
-        let shared = ModuleGroup::new(vec![module("shared", 0b111, 9_000), module("small", 0b001, 100)]);
-        let mut groups = [shared, ModuleGroup::new(vec![module("own", 0b001, 9_000)])];
-        let weights = Weights::new(&[1, 1, 1], 0);
-        assert!(move_modules(&mut groups, &weights));
-        assert_eq!(names(&groups), [vec!["own", "small"], vec!["shared"]]);
-        assert!(!move_modules(&mut groups, &weights));
+    fn a_heavy_chunk_is_spared_the_bytes_that_a_light_one_loads_to_save_a_request() {
+        let modules = vec![module("own", 0b01, 20_000), module("shared", 0b11, 20_000)];
+        let files = |weights: &[u64]| names(&merge_greedily(modules.clone(), &Weights::new(weights, 0)));
+        assert_eq!(files(&[10, 1]), [["own", "shared"]]);
+        assert_eq!(files(&[1, 10]), [["own"], ["shared"]]);
     }
 }

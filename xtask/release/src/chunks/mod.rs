@@ -1,26 +1,23 @@
 //! Merges the splitter's output into a small number of chunk files, and generates the script that lazy-loads them.
 //!
 //! A *chunk* is a unit of code splitting that the app loads by name. The splitter emits one *module* for each set of
-//! chunks that share code, so a hundred chunks become two thousand modules, most of them tiny, and a page would make
+//! chunks that share code, so a hundred chunks become thousands of modules, most of them tiny, and a page would make
 //! hundreds of requests. [`plan`] groups the modules into a few files, and `xtask/bundle` merges each group.
 //! [`pack`] then compresses those files and the main module.
 //!
 //! The splitter's own loader fetches every module separately, so `xtask/tools/parts.js` replaces it.
 
-mod estimate;
 mod grouping;
 mod import_names;
-mod loads;
 mod null_elements;
 mod pack;
 mod plan;
-mod search;
 
 use anyhow::{Result, ensure};
 use grouping::ModuleGroup;
 use import_names::Bound;
 use pack::Packer;
-use std::{collections::BTreeMap, fmt::Write as _, fs, path::Path};
+use std::{collections::BTreeMap, fmt::Write as _, path::Path};
 use xtask::{
     bundle_tools, chunk_table,
     files::{self, file_name},
@@ -57,8 +54,8 @@ pub fn merge(dir: &Path) -> Result<String> {
     let module_list = files::read_to_string(&dir.join(MODULE_LIST))?;
     let read_module = |module: &str| files::read(&dir.join(module));
     let mut packer = Packer::default();
-    let main_size = pack_main_module(dir, &mut packer)?;
-    let (names, groups) = plan::plan(&module_list, read_module, main_size, |groups| measure(dir, groups, &packer))?;
+    pack_main_module(dir, &mut packer)?;
+    let (names, groups) = plan::plan(&module_list, read_module)?;
     chunk_table::check_owners(&names)?;
 
     let all_files: Vec<String> =
@@ -73,23 +70,6 @@ pub fn merge(dir: &Path) -> Result<String> {
     let template = files::read_to_string(&xtask::root().join(LOADER_TEMPLATE))?;
     files::write(&loader, decoder_script(&packer)? + &loader_script(&template, &all_files, &files_by_chunk)?)?;
     Ok(files_by_chunk.iter().map(|(name, files)| format!("{name} {}\n", files.join(" "))).collect())
-}
-
-/// Merges and packs copies of the groups' modules, and returns the size of each file. `packer` has packed the main module.
-fn measure(dir: &Path, groups: &[ModuleGroup], packer: &Packer) -> Result<Vec<u64>> {
-    let scratch = dir.with_extension("trial");
-    files::recreate_dir(&scratch)?;
-    for module in groups.iter().flat_map(|group| &group.modules) {
-        files::copy(&dir.join(module.name), &scratch.join(module.name))?;
-    }
-
-    let names: Vec<String> = (0..groups.len()).map(|index| format!("{index}.bin")).collect();
-    merge_groups(&scratch, groups, &names)?;
-    let mut packer = packer.clone();
-    let sizes = names.iter().map(|name| Ok(packer.pack(&files::read(&scratch.join(name))?)?.len() as u64)).collect();
-
-    fs::remove_dir_all(&scratch)?;
-    sizes
 }
 
 /// Names the file of the group with this index. `names` are those of all chunks.
@@ -132,21 +112,19 @@ fn files_by_chunk<'a>(
     by_chunk
 }
 
-/// Replaces the main module with its packed form, and returns its new size.
-fn pack_main_module(dir: &Path, packer: &mut Packer) -> Result<u64> {
+/// Replaces the main module with its packed form.
+fn pack_main_module(dir: &Path, packer: &mut Packer) -> Result<()> {
     let [plain, packed, glue, loader] = [MAIN_MODULE, PACKED_MAIN_MODULE, GLUE, CHUNK_LOADER].map(file_name);
     let module = null_elements::remove(&files::read(&dir.join(plain))?)?;
     let script = files::read_to_string(&dir.join(glue))?;
     let bound = import_names::shorten(Bound { module, glue: script })?;
 
-    let bytes = packer.pack(&bound.module)?;
-    files::write(&dir.join(packed), &bytes)?;
+    files::write(&dir.join(packed), packer.pack(&bound.module)?)?;
     files::remove(&dir.join(plain))?;
 
     // `static/boot.js` gets the decoder from the glue.
     let script = bound.glue.replace(plain, packed);
-    files::write(&dir.join(glue), format!("{script}\nexport {{ unpack }} from \"./{loader}\";\n"))?;
-    Ok(bytes.len() as u64)
+    files::write(&dir.join(glue), format!("{script}\nexport {{ unpack }} from \"./{loader}\";\n"))
 }
 
 /// Returns the script that unpacks what `packer` has packed.

@@ -84,7 +84,7 @@ enum TemplatePart {
 }
 
 /// Packs the modules of one bundle, and collects their templates.
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub struct Packer {
     templates: Vec<Vec<TemplatePart>>,
 }

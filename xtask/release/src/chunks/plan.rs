@@ -1,59 +1,75 @@
 //! Decides which wasm modules to merge into one file, trading requests against unneeded bytes.
 //!
-//! This file knows the chunks and what each may load, and [`Search`] finds the grouping. A page that is still too large
-//! needs more lazy loading.
+//! The plan depends only on the modules and on the fixed weights below. A page that is too large needs more lazy loading.
 
-use super::estimate::{self, Sections};
-use super::grouping::{ChunkSet, Module, ModuleGroup};
-use super::search::Search;
+use super::grouping::{ChunkSet, Module, ModuleGroup, Weights, merge_greedily};
 use anyhow::Result;
 use std::collections::BTreeMap;
+use wasmparser::{Parser, Payload};
 use xtask::chunk_table;
-use xtask::size_ceilings::{CORE_CEILING, DEFAULT_CEILING};
 
-/// The labs of replicated servers, which have the longest stories.
-const CLUSTER_LABS: [&str; 5] = ["quorum", "cap", "single_leader", "multi_leader", "raft"];
-/// The chunks whose pages have the same ceiling as the labs.
-const CORE_CHUNKS: [&str; 5] = ["opening", "catalogue", "studying", "daily", "quiz"];
-/// The chunks that nearly every visitor loads just after a first screen.
-const CORE_RESTS: [&str; 3] = ["availability_rest", "cap_rest", "quorum_rest"];
+/// The first screens that most visitors open: the home page, the three core labs and the quiz.
+const CORE_CHUNKS: [&str; 5] = ["opening", "quorum", "cap", "availability", "quiz"];
+/// The weight of each of those.
+const CORE_WEIGHT: u64 = 2_000;
+/// The weight of any other chunk that blocks a page's first load.
+const BLOCKING_WEIGHT: u64 = 100;
+/// The weight of a chunk that loads after its page is interactive.
+const LAZY_WEIGHT: u64 = 10;
+/// The weight of the service worker, which eventually fetches every file.
+const CACHE_WEIGHT: u64 = 500;
+
+/// The bytes that a module adds to a file besides its code and data, for its exports and table entries.
+const MODULE_OVERHEAD: u64 = 10;
 /// Load order within a lab, as name suffixes: the first chunk of each pair always loads after the second.
 const LOAD_ORDER: [(&str, &str); 2] = [("_rest", ""), ("_search", "_rest")];
 
 /// Returns the chunk names in the splitter's `module_list`, and the groups to merge.
-///
-/// `main_size` is the packed size of the main module, and `measure` returns that of each group's file.
 pub fn plan(
     module_list: &str,
     read_module: impl Fn(&str) -> Result<Vec<u8>>,
-    main_size: u64,
-    measure: impl Fn(&[ModuleGroup]) -> Result<Vec<u64>>,
 ) -> Result<(Vec<&str>, Vec<ModuleGroup<'_>>)> {
     let (names, chunks_by_module) = parse_module_list(module_list);
 
     let mut modules = Vec::new();
-    let mut contents = BTreeMap::new();
     for (name, chunks) in chunks_by_module {
-        let sections = Sections::parse(&read_module(name)?)?;
-        modules.push(Module { name, chunks: with_dependants(chunks, &names), bytes: sections.merged_size() });
-        contents.insert(name, sections);
+        let bytes = merged_size(&read_module(name)?)?;
+        modules.push(Module { name, chunks: with_dependants(chunks, &names), bytes });
     }
 
-    let allowances: Vec<Option<u64>> = names.iter().map(|name| allowance(name, main_size)).collect();
-    let precached = (0..names.len()).filter(|bit| !chunk_table::is_deferred(names[*bit])).collect();
-    let core_rests = (0..names.len()).filter(|bit| CORE_RESTS.contains(&names[*bit])).collect();
-    let packed_size = |group: &ModuleGroup| {
-        let sections: Vec<&Sections> = group.modules.iter().map(|module| &contents[module.name]).collect();
-        estimate::packed_size(&sections)
-    };
-    let search = Search {
-        allowances: &allowances,
-        precached: &precached,
-        core_rests: &core_rests,
-        estimate: &packed_size,
-        measure: &measure,
-    };
-    Ok((names, search.run(&modules)?))
+    let chunk_weights: Vec<u64> = names.iter().map(|name| weight(name)).collect();
+    let weights = Weights::new(&chunk_weights, CACHE_WEIGHT);
+
+    // Grouping these apart keeps deferred code out of the first visit's precache.
+    let is_deferred = |module: &Module| module.chunks.ones().all(|bit| chunk_table::is_deferred(names[bit]));
+    let (deferred, precached) = modules.into_iter().partition(is_deferred);
+    let groups = [precached, deferred].map(|modules| merge_greedily(modules, &weights)).concat();
+    Ok((names, groups))
+}
+
+/// Returns how much it matters that a chunk loads quickly.
+fn weight(chunk: &str) -> u64 {
+    if CORE_CHUNKS.contains(&chunk) {
+        CORE_WEIGHT
+    } else if chunk_table::is_blocking(chunk) {
+        BLOCKING_WEIGHT
+    } else {
+        LAZY_WEIGHT
+    }
+}
+
+/// Returns the uncompressed bytes that a module adds to a file. Its imports go, and they are most of a small module.
+fn merged_size(module: &[u8]) -> Result<u64> {
+    let mut bytes = MODULE_OVERHEAD;
+    for payload in Parser::new(0).parse_all(module) {
+        let range = match payload? {
+            Payload::CodeSectionStart { range, .. } => range,
+            Payload::DataSection(reader) => reader.range(),
+            _ => continue,
+        };
+        bytes += range.end - range.start;
+    }
+    Ok(bytes)
 }
 
 /// Returns the names of the chunks, and the chunks that need each module.
@@ -86,30 +102,6 @@ pub fn with_dependants(mut chunks: ChunkSet, names: &[&str]) -> ChunkSet {
     chunks
 }
 
-/// Returns how many gzipped bytes a chunk may load, or `None` if it blocks no first load.
-fn allowance(name: &str, main_size: u64) -> Option<u64> {
-    let is_core = chunk_table::is_lab(name) || CORE_CHUNKS.contains(&name);
-    let ceiling = if is_core { CORE_CEILING } else { DEFAULT_CEILING };
-
-    chunk_table::is_blocking(name).then(|| ceiling.saturating_sub(reserve(name) + main_size))
-}
-
-/// Returns the part of a chunk's ceiling that is left for its pages' HTML, styles, scripts and text, in gzipped bytes.
-///
-/// A reserve that is too generous is not harmless: the search pays for it with the bytes of other pages.
-fn reserve(name: &str) -> u64 {
-    match name {
-        "reading" => 86_000,
-        "studying" => 72_200,
-        "daily" => 62_600,
-        "teaching" | "writing" => 52_200,
-        _ if name.starts_with("solving") => 52_200,
-        _ if CLUSTER_LABS.contains(&name) => 43_500,
-        _ if chunk_table::is_lab(name) => 41_900,
-        _ => 49_000,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -124,10 +116,6 @@ mod tests {
         module.finish()
     }
 
-    fn no_sizes(groups: &[ModuleGroup]) -> Result<Vec<u64>> {
-        Ok(vec![0; groups.len()])
-    }
-
     #[test]
     fn a_labs_lazy_chunks_depend_on_it_but_its_lesson_figure_does_not() {
         let names = ["cap", "cap_rest", "cap_static", "cap_search", "raft_rest"];
@@ -139,7 +127,7 @@ mod tests {
 
     #[test]
     fn reads_each_modules_chunks_from_the_list() {
-        let (names, groups) = plan("a x.wasm y.wasm\nb y.wasm\n", |_| Ok(module(1_000_000)), 0, no_sizes).unwrap();
+        let (names, groups) = plan("a x.wasm y.wasm\nb y.wasm\n", |_| Ok(module(1_000_000))).unwrap();
         assert_eq!(names, ["a", "b"]);
         assert_eq!(groups.iter().map(|group| group.chunks.as_slice()[0]).collect::<Vec<_>>(), [0b01, 0b11]);
     }
@@ -147,7 +135,7 @@ mod tests {
     #[test]
     fn the_number_of_chunks_is_not_limited() {
         let list: String = (0..300).map(|chunk| format!("c{chunk} own{chunk} shared\n")).collect();
-        let (_, groups) = plan(&list, |_| Ok(module(20_000)), 0, no_sizes).unwrap();
+        let (_, groups) = plan(&list, |_| Ok(module(20_000))).unwrap();
         for chunk in 0..300 {
             let loaded = groups.iter().filter(|group| group.chunks.contains(chunk)).flat_map(|group| &group.modules);
             assert_eq!(loaded.map(|module| module.name).collect::<Vec<_>>(), [&format!("own{chunk}"), "shared"]);

@@ -2,15 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::wrapper_classes;
+use crate::lab_kit::controls::{Controls, field, wrapper_classes};
 use crate::lab_kit::live::LiveLab;
 use crate::lab_kit::page_state::session::Session;
 use crate::ui::text_field::InputValue;
 use crate::ui::widgets::{hint, select};
 
-/// Renders a control for each of the lab's `TIMED_KEYS`, and what their values imply. `field` renders those without choices.
-pub fn timed_controls<C: LiveLab>(session: &Session<C>, field: fn(&Session<C>, &str) -> Html) -> Controls {
+/// Renders a control for each of the lab's `TIMED_KEYS`, and what their values imply.
+pub fn timed_controls<C: LiveLab>(session: &Session<C>) -> Controls {
     let mut controls = Controls::default();
     for key in C::TIMED_KEYS {
         let control = if C::choices(key).is_empty() { field(session, key) } else { drop_down(session, key) };

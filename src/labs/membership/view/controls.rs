@@ -7,7 +7,7 @@ use crate::content::{self, ViewOption};
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::Lockable;
-use crate::lab_kit::controls::{field, wrapper_classes};
+use crate::lab_kit::controls::wrapper_classes;
 use crate::lab_kit::page_state::session::Session;
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::settings::setting::Config;
@@ -39,22 +39,12 @@ fn detector_controls(session: &Session<MembershipConfig>) -> Controls {
     let config = &session.config;
     let keys: &[&str] = match config.detector {
         _ if config.has_monitor() => return timeout_controls(session),
-        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session, field),
+        DetectorKind::Timeout if config.scenario.live.until.is_some() => return timed_controls(session),
         DetectorKind::Swim => &["helpers", "patience", "servers"],
-        DetectorKind::Timeout => &["servers"],
+        DetectorKind::Timeout => &["servers", "silence"],
         DetectorKind::Accrual => &["servers", "phi", "assume"],
     };
     Controls::default().fields(session, keys)
-}
-
-/// Returns the [`controls`] with the lab's only text field, which no live run has.
-pub fn controls_with_text_field(session: &Session<MembershipConfig>) -> Controls {
-    let config = &session.config;
-    let is_finite = config.scenario.live.until.is_none();
-    if is_finite && config.detector == DetectorKind::Timeout && !config.has_monitor() {
-        return controls(session).with("silence", field(session, "silence"));
-    }
-    controls(session)
 }
 
 /// Returns the timeout that `n` lost heartbeats in a row exceed: n + ½ intervals.

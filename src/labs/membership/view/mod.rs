@@ -2,7 +2,7 @@
 
 pub mod controls;
 
-use self::controls::{controls, controls_with_text_field};
+use self::controls::controls;
 use super::run::finite::finite_run;
 use super::settings::MembershipConfig;
 use super::tabs;
@@ -13,7 +13,7 @@ pub static PAGE: ClusterSpec<MembershipConfig> = ClusterSpec { class: "simulated
 
 lazy_rest! {
     static REST: ClusterRest<MembershipConfig> = membership_rest(ClusterRest {
-        controls: controls_with_text_field,
+        controls,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,

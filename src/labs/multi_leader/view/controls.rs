@@ -5,7 +5,6 @@ use yew::prelude::*;
 use crate::content::exercises;
 use crate::lab_kit::cluster_page::timed_controls;
 use crate::lab_kit::controls::Controls;
-use crate::lab_kit::controls::field;
 use crate::lab_kit::controls::fields;
 use crate::lab_kit::page_state::scene;
 use crate::lab_kit::page_state::session::Session;
@@ -21,7 +20,7 @@ type MultiLeaderSession = Session<MultiConfig>;
 /// resolution.
 pub fn main_controls(session: &MultiLeaderSession) -> Controls {
     let mut controls = match session.config.scenario().live.until {
-        Some(_) => timed_controls(session, field),
+        Some(_) => timed_controls(session),
         None => {
             // With two data centres, all topologies are the same.
             let [third, fourth] =

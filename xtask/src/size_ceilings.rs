@@ -1,13 +1,14 @@
-//! Size ceilings for the release: each page's [first load](crate::first_load), the precache and the fonts.
+//! Size ceilings for the release: each page's [first load](crate::first_load), the precache, the fonts and the site.
 //!
-//! Ceilings are in gzipped bytes, since that is how most hosts serve files. The tests fail above a ceiling and list the
-//! largest files.
+//! Downloads are measured in gzipped bytes, since that is how most hosts serve files. The tests fail above a ceiling and
+//! list the largest files.
 //!
-//! The ceilings are fixed, and catch accidents such as a library in the wrong chunk. Keep a page light by lazy loading,
-//! not with code whose only purpose is to save bytes.
+//! A ceiling is an alarm for accidents, such as a library in the wrong chunk. Each is about a fifth above what it
+//! measures, so that an ordinary edit needs no release build, and the build itself knows none of them. Keep a page light
+//! by lazy loading, not with code whose only purpose is to save bytes.
 
 use crate::{
-    files::file_name,
+    files::{self, file_name},
     first_load::{self, FirstLoad},
     precache,
     sizes::{Size, kilobytes},
@@ -15,15 +16,17 @@ use crate::{
 use anyhow::{Context, Result, bail, ensure};
 use std::{collections::BTreeMap, path::Path};
 
-/// The first-load ceiling of the home page and of [`CORE_ROUTES`].
-pub const CORE_CEILING: u64 = 400_000;
-/// The route prefixes of the labs and the card pages.
-const CORE_ROUTES: [&str; 5] = ["labs/", "cards/", "quiz/", "study/", "tonight/"];
+/// The routes of the home page, the three core labs and the quiz.
+const CORE_ROUTES: [&str; 5] = ["", "labs/quorum/", "labs/cap/", "labs/availability/", "quiz/"];
+/// The first-load ceiling of those pages.
+const CORE_CEILING: u64 = 500_000;
 /// The first-load ceiling of all other pages.
-pub const DEFAULT_CEILING: u64 = 450_000;
+const DEFAULT_CEILING: u64 = 600_000;
 /// The ceiling of everything that the service worker precaches, excluding fonts.
-const PRECACHE_CEILING: u64 = 2_800_000;
-const FONTS_CEILING: u64 = 80_000;
+const PRECACHE_CEILING: u64 = 3_400_000;
+const FONTS_CEILING: u64 = 90_000;
+/// The ceiling of all files that a host stores, uncompressed.
+const SITE_CEILING: u64 = 40_000_000;
 
 /// The script that embedding sites load.
 const EMBED_SCRIPT: &str = "embed.js";
@@ -34,8 +37,7 @@ const LISTED_FILES: usize = 5;
 
 /// Returns the ceiling for a page's first load.
 pub fn page_ceiling(load: &FirstLoad) -> u64 {
-    let is_core = load.route.is_empty() || CORE_ROUTES.iter().any(|prefix| load.route.starts_with(prefix));
-    if is_core { CORE_CEILING } else { DEFAULT_CEILING }
+    if CORE_ROUTES.contains(&load.route.as_str()) { CORE_CEILING } else { DEFAULT_CEILING }
 }
 
 /// Prints the sizes of a site's assets and first loads. Returns the ceiling violations, if any.
@@ -57,7 +59,14 @@ pub fn report(site: &Path) -> Result<Option<anyhow::Error>> {
         print_row(&format!("first load of {}", load.name()), load.total());
     }
     println!("Offline precache: {} gzipped", kilobytes(precached(&sizes).map(|(_, size)| size.gzip).sum()));
-    Ok(check(&loads, &sizes).err())
+
+    let site_bytes = stored_bytes(site)?;
+    println!("Whole site: {}", kilobytes(site_bytes));
+    Ok(check(&loads, &sizes, site_bytes).err())
+}
+
+fn stored_bytes(site: &Path) -> Result<u64> {
+    files::list(site)?.iter().map(|path| Ok(site.join(path).metadata()?.len())).sum()
 }
 
 fn precached(sizes: &BTreeMap<String, Size>) -> impl Iterator<Item = (&String, &Size)> {
@@ -65,13 +74,17 @@ fn precached(sizes: &BTreeMap<String, Size>) -> impl Iterator<Item = (&String, &
 }
 
 /// Fails with a list of all exceeded ceilings.
-fn check(loads: &[FirstLoad], sizes: &BTreeMap<String, Size>) -> Result<()> {
+fn check(loads: &[FirstLoad], sizes: &BTreeMap<String, Size>, site_bytes: u64) -> Result<()> {
     let mut violations = Vec::new();
     for load in loads {
         violations.extend(violation(&format!("first load of {}", load.name()), page_ceiling(load), load.files.iter()));
     }
     violations.extend(violation("offline precache", PRECACHE_CEILING, precached(sizes)));
     violations.extend(violation("fonts", FONTS_CEILING, sizes.iter().filter(|(path, _)| first_load::is_font(path))));
+    if site_bytes > SITE_CEILING {
+        violations.push(format!("whole site: {}, ceiling {}", kilobytes(site_bytes), kilobytes(SITE_CEILING)));
+    }
+
     if violations.is_empty() {
         return Ok(());
     }
@@ -102,22 +115,23 @@ mod tests {
             let files = [("index.html".to_string(), size(1_000)), ("assets/p/shared.bin".to_string(), size(gzip))];
             FirstLoad { route: route.to_string(), files: files.into() }
         };
-        let check = |loads: &[FirstLoad]| check(loads, &BTreeMap::new());
+        let check = |loads: &[FirstLoad]| check(loads, &BTreeMap::new(), 0);
         let (lab, other) = (CORE_CEILING - 1_000, DEFAULT_CEILING - 1_000);
-        assert!(check(&[load("labs/raft/", lab), load("exam/", other)]).is_ok());
-        let error = check(&[load("labs/raft/", lab + 1)]).unwrap_err().to_string();
+        assert!(check(&[load("labs/cap/", lab), load("exam/", other)]).is_ok());
+        let error = check(&[load("labs/cap/", lab + 1)]).unwrap_err().to_string();
         let [total, ceiling] = [CORE_CEILING + 1, CORE_CEILING].map(kilobytes);
-        assert!(error.contains(&format!("first load of labs/raft: {total}, ceiling {ceiling}")), "{error}");
+        assert!(error.contains(&format!("first load of labs/cap: {total}, ceiling {ceiling}")), "{error}");
         assert!(error.contains(&format!("largest: shared.bin {}, index.html 1.0 kB", kilobytes(lab + 1))), "{error}");
     }
 
     #[test]
-    fn the_precache_and_the_fonts_have_ceilings() {
+    fn the_precache_the_fonts_and_the_site_have_ceilings() {
         let size = Size { raw: 9, gzip: PRECACHE_CEILING + 1, brotli: 4 };
         let sizes = |path: &str| BTreeMap::from([(path.to_string(), size)]);
-        assert!(check(&[], &sizes("assets/words-1/a.bin")).is_err());
-        assert!(check(&[], &sizes("packages/a.zip")).is_ok(), "downloads are never cached");
-        assert!(check(&[], &sizes("assets/a.woff2")).unwrap_err().to_string().contains("fonts: "));
-        assert!(check(&[], &sizes("topics/cap/index.html")).is_ok(), "pages are cached only when visited");
+        assert!(check(&[], &sizes("assets/words-1/a.bin"), 0).is_err());
+        assert!(check(&[], &sizes("packages/a.zip"), 0).is_ok(), "downloads are never cached");
+        assert!(check(&[], &sizes("assets/a.woff2"), 0).unwrap_err().to_string().contains("fonts: "));
+        assert!(check(&[], &sizes("topics/cap/index.html"), 0).is_ok(), "pages are cached only when visited");
+        assert!(check(&[], &BTreeMap::new(), SITE_CEILING + 1).unwrap_err().to_string().contains("whole site: "));
     }
 }

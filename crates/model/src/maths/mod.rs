@@ -13,7 +13,6 @@ pub mod commit;
 pub mod confidence;
 pub mod delivery;
 pub mod derivation;
-mod digits;
 pub mod durability;
 pub mod election;
 pub mod estimates;

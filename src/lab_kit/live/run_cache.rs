@@ -183,10 +183,10 @@ pub mod testing {
             let mut untouched = config.clone();
             untouched.scenario_mut().steps.clear();
             untouched.scenario_mut().live.changes.clear();
-            let mut run = RunCache::new(C::simulate, &untouched, now);
-            let optimistic = run.update(C::simulate, &config, now, true);
+            let mut run = RunCache::new(&untouched, now);
+            let optimistic = run.update(&config, now, true);
             assert_eq!((optimistic.stale_from, &*optimistic.actions), (now, &actions), "{}", goal.id);
-            let recomputed = run.update(C::simulate, &config, now, false);
+            let recomputed = run.update(&config, now, false);
             assert_eq!(recomputed.stale_from, NEVER);
             assert_eq!(visible_state(&optimistic.model, now), visible_state(&recomputed.model, now), "{}", goal.id);
             let replayed = C::from_query(&config.to_query()).0;

@@ -13,7 +13,7 @@ use crate::trace::Trace;
 
 impl Explainable for Leaderless {
     fn rules(&self, operation: &Operation) -> Rules {
-        let is_write = operation.action.is_write();
+        let is_write = operation.command.is_write();
         let size = if is_write { self.w } else { self.r };
         let mut rules = Rules::new(Needs::Replicas(size), self.n);
         rules.servers = (1 << self.n_replicas()) - 1;

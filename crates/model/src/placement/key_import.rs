@@ -207,7 +207,7 @@ impl Reader {
 
     fn set_layout(&mut self, layout: Layout) {
         self.layout = Some(layout);
-        self.cells = cell_reader(layout.comma);
+        self.cells = cell_reader(layout.separator);
         self.imported.format = Some(layout.format);
         let [reads, writes, bytes] = layout.numbers.map(|column| column.map(|_| Vec::new()));
         self.imported.reads = reads;

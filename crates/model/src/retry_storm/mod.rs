@@ -169,8 +169,8 @@ impl Settings {
     /// Returns all outages of a run, in order.
     pub fn outages(&self) -> Vec<Outage> {
         let mut outages = self.earlier_outages.clone();
-        if self.trouble_for > Tick::ZERO {
-            outages.push(Outage::new(self.trouble, self.trouble_at..self.incident_end()));
+        if self.incident_duration > Tick::ZERO {
+            outages.push(Outage::new(self.incident, self.incident_start..self.incident_end()));
         }
         outages
     }

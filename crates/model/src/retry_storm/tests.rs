@@ -92,12 +92,12 @@ fn ms(ms: u64) -> Tick {
 /// A client arrives every 250 ms and needs 200 ms of work. The server stalls from 2 s to 6 s.
 fn small() -> Settings {
     Settings {
-        asked_per_s: 4,
+        arrival_rate: 4,
         capacity_per_s: 5,
         is_random: false,
         is_work_random: false,
-        trouble_at: Tick(2_000_000),
-        trouble_for: Tick(4_000_000),
+        incident_start: Tick(2_000_000),
+        incident_duration: Tick(4_000_000),
         end: Tick(15_000_000),
         records_requests: true,
         ..Settings::DEFAULT

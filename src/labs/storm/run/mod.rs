@@ -38,11 +38,11 @@ pub fn run_settings(config: &StormConfig) -> Settings {
     if config.presses.iter().any(|timed| timed.press.is_on_server()) {
         settings.earlier_outages = outages(&config.run, &config.presses);
         settings.earlier_outages.retain(|outage| outage.span.start < config.run.end);
-        settings.trouble_for = Tick::ZERO;
+        settings.incident_duration = Tick::ZERO;
         if let Some(Outage { incident, span, .. }) = settings.earlier_outages.pop() {
-            settings.trouble = incident;
-            settings.trouble_at = span.start;
-            settings.trouble_for = span.end - span.start;
+            settings.incident = incident;
+            settings.incident_start = span.start;
+            settings.incident_duration = span.end - span.start;
         }
     }
     settings

@@ -16,7 +16,7 @@ impl Replica {
             // Term and index identify an entry. Counting down keeps the ids apart from those of real operations.
             let op = OpId(u32::MAX - (u32::from(term) << 8 | at));
             let key = ShortStr::from_letter(b'x');
-            self.log.push(&Entry { term, op, client: NOBODY, taken_by: NOBODY, key, is_read: false, value: None });
+            self.log.push(&Entry { term, op, client: NOBODY, accepted_by: NOBODY, key, is_read: false, value: None });
         }
     }
 }
@@ -62,14 +62,14 @@ mod tests {
     #[test]
     fn the_leader_of_figure_7_repairs_every_log() {
         for replica in play(FIGURE_7, "0 stand r0;30 write c0 r0 x=1") {
-            assert_eq!((terms(&replica), replica.n_committed()), (vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], 11));
+            assert_eq!((terms(&replica), replica.commit_index()), (vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], 11));
         }
     }
 
     #[test]
     fn the_last_server_of_figure_8_overwrites_an_entry_that_a_majority_holds() {
         for replica in play(FIGURE_8C, "0 stand r4") {
-            assert_eq!((terms(&replica), replica.n_committed()), (vec![1, 3], 0));
+            assert_eq!((terms(&replica), replica.commit_index()), (vec![1, 3], 0));
         }
     }
 }

@@ -302,7 +302,8 @@ fn a_deck_of_any_size_opens_from_the_files_that_are_saved() {
         assert!(deck_of(&reopened).cards == cards);
         assert_eq!(can_be_unpacked(&course_query(&reopened.sent(Channel::Link).to_file(), 1)), n_cards == 0);
         for text in [toml::write(&deck_of(&reopened)), csv::for_spreadsheets(&cards)].iter().filter(|_| n_cards > 0) {
-            assert!(decks::parse("", text, Default::default()).unwrap().cards == cards);
+            let text = crate::platform::file_import::plain_text(text.as_bytes()).unwrap();
+            assert!(decks::parse("", &text, Default::default()).unwrap().cards == cards);
         }
     }
 }

@@ -215,7 +215,7 @@ mod tests {
         let expected = json!({
             "subject": "challenge", "id": "raft", "title": "Raft", "question": CHALLENGES[CHALLENGES.len() - 1].question,
             "steps": [{ "kind": "task", "path": "write/", "title": "Raft" }], "also": [], "cards": [["raft", true]],
-            "needs": { "pages": ["write/"], "chunks": ["definition", "writing"], "bundles": [] },
+            "needs": { "pages": ["write/"], "chunks": ["definition", "files", "writing"], "bundles": [] },
         });
         assert_eq!(courses.last(), Some(&expected));
     }

@@ -45,6 +45,6 @@ chunk_table! {
         story_editor: Chunk::Lab(_), precached: false;
         presenter: Chunk::Lab(_), precached: true;
         real_system: Chunk::Lab(_), precached: false;
-        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Quiz, precached: false;
+        files: Chunk::Lab(_) | Chunk::UserDecks | Chunk::Quiz | Chunk::Studying | Chunk::Teaching | Chunk::ProtocolEditor, precached: false;
     }
 }

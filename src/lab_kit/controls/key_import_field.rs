@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use super::key_cleanup::{Cleanup, write_csv};
 use crate::platform::browser;
-use crate::platform::file_import::{self, Ambiguity, DecodeError, ImportBlocked, ImportOptions};
+use crate::platform::file_import::{self, Ambiguity, Decode, DecodeError, ImportBlocked, ImportOptions};
 use crate::ui::format::format_thousands;
 use crate::ui::table::{Row, head, table, text};
 use crate::ui::widgets::{hint, message, placeholder};
@@ -255,11 +255,12 @@ impl Importer {
 
     /// Reads the whole blob, or stops early if `id` is no longer the current generation.
     async fn read(&self, blob: &Blob, id: u32, options: ImportOptions) -> Result<KeyImport, ImportBlocked> {
-        let importers = file_import::load_importers().await?;
+        let importers = file_import::load_importers().await.map_err(ImportBlocked::Invalid)?;
         let blob = (importers.first_sheet)(blob.clone()).await?;
         let bytes = browser::read_slice(&blob, 0, FILE_BYTES_MAX).await;
         let bytes = bytes.ok_or(ImportBlocked::Invalid(key_strings::FAILED))?;
-        let source = if bytes.len() < FILE_BYTES_MAX { file_import::decode(&bytes)? } else { decode_cut(&bytes)? };
+        let decode = importers.decode;
+        let source = if bytes.len() < FILE_BYTES_MAX { decode(&bytes)? } else { decode_cut(&bytes, decode)? };
 
         let start: String = source.chars().take(PIECE_BYTES).collect();
         let layout = (importers.keys)(&start, options)?;
@@ -304,10 +305,10 @@ impl Importer {
 }
 
 /// Decodes the start of a file, which may end within a character.
-fn decode_cut(bytes: &[u8]) -> Result<Cow<'_, str>, DecodeError> {
+fn decode_cut(bytes: &[u8], decode: Decode) -> Result<Cow<'_, str>, DecodeError> {
     const CHAR_BYTES_MAX: usize = 4;
 
-    let mut texts = (0..CHAR_BYTES_MAX).map(|n_cut| file_import::decode(&bytes[..bytes.len() - n_cut]));
+    let mut texts = (0..CHAR_BYTES_MAX).map(|n_cut| decode(&bytes[..bytes.len() - n_cut]));
     texts.find_map(Result::ok).ok_or(DecodeError::NotUtf8)
 }
 
@@ -380,8 +381,8 @@ mod tests {
 
     #[test]
     fn a_file_may_be_cut_within_a_character() {
-        assert_eq!(decode_cut(&"ann\n名".as_bytes()[..6]).as_deref(), Ok("ann\n"));
-        assert_eq!(decode_cut(b"Zo\xeb\nann\nbob"), Err(DecodeError::NotUtf8));
+        assert_eq!(decode_cut(&"ann\n名".as_bytes()[..6], file_import::decode).as_deref(), Ok("ann\n"));
+        assert_eq!(decode_cut(b"Zo\xeb\nann\nbob", file_import::decode), Err(DecodeError::NotUtf8));
     }
 
     #[test]

@@ -111,7 +111,7 @@ fn importer(
 
 /// Reads the text of a backup file, even if a spreadsheet application has re-saved it.
 async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
-    let importers = file_import::load_importers().await?;
+    let importers = file_import::load_importers().await.map_err(ImportBlocked::Invalid)?;
     let bytes = file_import::read_bytes(&(importers.first_sheet)(file.clone().into()).await?).await?;
     (importers.backup)(&bytes)
 }

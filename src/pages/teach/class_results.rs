@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::class_tables::{self, ClassTablesProps};
 use crate::platform::browser;
-use crate::platform::file_import::mail::{self, MailText};
+use crate::platform::file_import::mail;
 use crate::platform::navigation::Link;
 use crate::platform::route::Route;
 use crate::study::class_results::Source;
@@ -30,18 +30,13 @@ thread_local! {
 }
 
 lazy_view! { static TABLES: ClassTablesProps = teaching_tables::load_class_tables(class_tables::render); }
-lazy_view! { static MAIL_READER: Bytes => Vec<MailText> = teaching_mail::teaching_mail(read_mail); }
+lazy_view! { static READER: NamedFile => Source = teaching_reader::teaching_reader(read_file); }
 
-fn read_mail(bytes: &Bytes) -> Vec<MailText> {
-    mail::read_mail(bytes)
-}
-
-/// Decodes a file. Returns `None` for an email or HTML while the mail reader has not loaded.
-fn decode(file: &str, bytes: &Bytes, read_mail: Option<fn(&Bytes) -> Vec<MailText>>) -> Option<Source> {
+fn read_file((file, bytes): &NamedFile) -> Source {
     if mail::needs_reader(bytes) {
-        Some(Source { file: file.to_owned(), texts: read_mail?(bytes) })
+        Source { file: file.clone(), texts: mail::read_mail(bytes) }
     } else {
-        Some(Source::from_bytes(file, bytes))
+        Source::from_bytes(file, bytes)
     }
 }
 
@@ -82,22 +77,24 @@ pub fn ClassResultsPage() -> Html {
 /// Decodes the input and renders its tables, once the code for both has loaded.
 #[hook]
 fn use_results(pasted: &str, files: &[NamedFile]) -> Html {
-    let pasted_bytes = Bytes::from(pasted.as_bytes());
-    let has_mail = mail::needs_reader(&pasted_bytes) || files.iter().any(|(_, bytes)| mail::needs_reader(bytes));
-    let mail_reader = use_lazy_fn(&MAIL_READER, if has_mail { Fetch::Now } else { Fetch::WhenIdle });
-    let read_mail = mail_reader.as_ref().ok().copied();
-
-    let decoded = use_memo((files.to_vec(), read_mail.is_some()), |(files, _)| {
-        files.iter().filter_map(|(file, bytes)| decode(file, bytes, read_mail)).collect::<Vec<_>>()
-    });
-    let sources: Vec<Source> = decoded.iter().cloned().chain(decode("", &pasted_bytes, read_mail)).collect();
-
     let has_input = !files.is_empty() || !pasted.trim().is_empty();
+    let reader = use_lazy_fn(&READER, if has_input { Fetch::Now } else { Fetch::WhenIdle });
     let tables = use_lazy_if(&TABLES, has_input);
-    if has_mail && let Err(loading) = mail_reader {
-        return loading;
+
+    let loaded_reader = reader.as_ref().ok().copied();
+    let decoded = use_memo((files.to_vec(), loaded_reader.is_some()), |(files, _)| -> Vec<Source> {
+        loaded_reader.map(|read| files.iter().map(read).collect()).unwrap_or_default()
+    });
+
+    match reader {
+        _ if !has_input => placeholder(),
+        Err(loading) => loading,
+        Ok(read) => {
+            let mut sources = decoded.to_vec();
+            sources.push(read(&(String::new(), pasted.as_bytes().into())));
+            tables.render(&ClassTablesProps { sources })
+        }
     }
-    if has_input { tables.render(&ClassTablesProps { sources }) } else { placeholder() }
 }
 
 /// Renders the text area for pasted reports and the field that opens files.

@@ -5,7 +5,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::labs::{self, EmbedOption};
-use crate::platform::file_import::{self, DecodeError, plain_text};
+use crate::platform::file_import::{self, DecodeError, load_importers, normalise_line_endings};
 use crate::platform::navigation::Location;
 use crate::platform::route::Route;
 use crate::platform::{attachment, browser, query};
@@ -62,9 +62,9 @@ async fn read_text(file: &File) -> Result<String, String> {
     }
 
     let bytes = file_import::read_bytes(file).await.unwrap_or_default();
-    let text = match plain_text(&bytes) {
+    let text = match (load_importers().await?.decode)(&bytes) {
         Err(error @ DecodeError::NotUtf8) => return Err(format!("{name} was not opened. {}", error.message())),
-        text => text.unwrap_or_default(),
+        text => normalise_line_endings(&text.unwrap_or_default()),
     };
     if text.trim().is_empty() {
         return Err(format!("{name} is empty, or is not a text file. Choose the .toml file that Faultline saved."));

@@ -1,5 +1,6 @@
 //! Has `static/package.js` make an LMS package, and shows its progress and the outcome.
 
+use serde_json::json;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -66,8 +67,7 @@ impl PackageMaker {
     pub fn on_ready_made(&self, standard: &'static str, suffix: String) -> Callback<MouseEvent> {
         let maker = self.clone();
         Callback::from(move |_| {
-            // A URL and two ids need no escaping, and the editor's first load has no JSON library.
-            let request = format!(r#"{{"root":"{}","standard":"{standard}","suffix":"{suffix}"}}"#, maker.root_url());
+            let request = json!({ "root": maker.root_url(), "standard": standard, "suffix": suffix }).to_string();
             maker.make(request, || ());
         })
     }

@@ -1,8 +1,9 @@
 //! Turns a file's bytes into text, in the same way in the browser and in the command.
 //!
 //! A file is UTF-8, or UTF-16 if it starts with that byte order mark. Nothing is guessed: any other file is refused,
-//! with advice on how to save it. The standard library decodes both encodings. `encoding_rs` would link in the tables
-//! of all legacy encodings, because it chooses its decoder at run time.
+//! with advice on how to save it.
+//!
+//! `encoding_rs` brings the tables of all encodings, so a first screen decodes through the [importers](super::Importers).
 
 use std::borrow::Cow;
 
@@ -64,12 +65,11 @@ impl DecodeError {
 /// # Errors
 /// Fails if the file is not text in UTF-8, or in UTF-16 with a byte order mark.
 pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, DecodeError> {
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => from_utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => from_utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(Cow::Borrowed),
-    };
-    text.filter(|text| !is_packed(bytes) && !is_binary(text.as_bytes())).ok_or_else(|| DecodeError::diagnose(bytes))
+    let (text, _, has_errors) = encoding_rs::UTF_8.decode(bytes);
+    if has_errors || is_packed(bytes) || is_binary(text.as_bytes()) {
+        return Err(DecodeError::diagnose(bytes));
+    }
+    Ok(text)
 }
 
 /// Decodes a file, and normalises its line endings to LF.
@@ -82,11 +82,6 @@ pub fn plain_text(bytes: &[u8]) -> Result<String, DecodeError> {
 
 pub fn normalise_line_endings(text: &str) -> String {
     text.replace('\0', "").replace("\r\n", "\n").replace('\r', "\n")
-}
-
-fn from_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Option<Cow<'static, str>> {
-    let (pairs, []) = bytes.as_chunks() else { return None };
-    char::decode_utf16(pairs.iter().copied().map(to_unit)).collect::<Result<_, _>>().ok()
 }
 
 fn is_packed(bytes: &[u8]) -> bool {

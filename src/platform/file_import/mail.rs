@@ -1,7 +1,7 @@
 //! Extracts the text of saved emails (`.eml` and `.mbox`) and of web pages, using `mail-parser` for MIME and
 //! charsets. Its own conversion of HTML joins the lines of `<div>` elements, so [`html`] does that.
 //!
-//! The libraries are large, so call [`read_mail`] only from a lazy-loaded chunk. [`needs_reader`] does not link them in.
+//! The libraries are large, so call [`read_mail`] only from a lazy-loaded chunk.
 
 use mail_parser::decoders::base64::base64_decode;
 use mail_parser::decoders::quoted_printable::quoted_printable_decode;
@@ -106,9 +106,9 @@ fn collect_message(message: &Message, depth: usize, texts: &mut Vec<MailText>) {
     }
 }
 
-/// Returns whether the library lacked a text's charset. It has no East Asian ones, of which ISO-2022 has escapes.
+/// Returns whether a text was decoded with the wrong charset.
 fn is_garbled(text: &str) -> bool {
-    text.contains([char::REPLACEMENT_CHARACTER, '\0', '\x1b'])
+    text.contains([char::REPLACEMENT_CHARACTER, '\0'])
 }
 
 /// Returns a part's `text` as the library has decoded it. An attachment in UTF-16 often declares no charset, so a
@@ -125,7 +125,7 @@ fn part_text(text: &str, part: &MessagePart, message: &Message) -> Result<String
         Encoding::Base64 => base64_decode(raw),
     });
     let text = bytes.and_then(|bytes| plain_text(&bytes).ok());
-    text.filter(|text| !text.contains('\x1b')).ok_or(DecodeError::NotUtf8)
+    text.ok_or(DecodeError::NotUtf8)
 }
 
 fn html_text(html: String) -> String {
@@ -151,8 +151,8 @@ mod tests {
             ("windows-1251", b"\xc0\xed\xff", "Аня"),
             ("utf-8", b"Zo\xeb", "refused"),
             ("unknown-8bit", b"J\xfcrgen", "refused"),
-            ("shift_jis", b"\x8e\x52\x93\x63", "refused"),
-            ("iso-2022-jp", b"\x1b$B;3ED\x1b(B", "refused"),
+            ("shift_jis", b"\x8e\x52\x93\x63", "山田"),
+            ("iso-2022-jp", b"\x1b$B;3ED\x1b(B", "山田"),
         ] {
             let header = format!("From: a@example.org\r\nContent-Type: text/plain; charset={charset}\r\n\r\n");
             assert_eq!(texts(&[header.as_bytes(), body].concat()), [format!("a@example.org: {expected}")], "{charset}");

@@ -20,6 +20,7 @@ pub mod html;
 pub mod key_list;
 pub mod mail;
 
+use std::borrow::Cow;
 use std::fmt;
 use std::pin::Pin;
 
@@ -27,7 +28,7 @@ use web_sys::Blob;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-pub use self::encoding::{DecodeError, decode, plain_text};
+pub use self::encoding::{DecodeError, decode, normalise_line_endings, plain_text};
 use crate::platform::browser;
 
 /// Marks the start of a sheet in a converted workbook. The sheet's name follows, then its table on the next line.
@@ -113,6 +114,8 @@ pub struct Importers {
     pub first_sheet: fn(Blob) -> Conversion,
     /// Converts all sheets of a workbook, each after a [`SHEET_MARKER`]. Other files pass through.
     pub all_sheets: fn(Blob) -> Conversion,
+    /// Decodes a file as it is.
+    pub decode: Decode,
     /// Decodes a file to NFC-normalised text.
     pub text: fn(&[u8]) -> Result<String, ImportBlocked>,
     /// Decodes a backup and restores its original format.
@@ -121,12 +124,16 @@ pub struct Importers {
     pub keys: fn(&str, ImportOptions) -> Result<key_list::KeyListLayout, ImportBlocked>,
 }
 
+/// The type of [`decode`].
+pub type Decode = fn(&[u8]) -> Result<Cow<'_, str>, DecodeError>;
+
 /// A file while it is converted. It fails if the script that reads workbooks cannot be fetched.
 type Conversion = Pin<Box<dyn Future<Output = Result<Blob, ImportBlocked>>>>;
 
 const IMPORTERS: Importers = Importers {
     first_sheet: |file| Box::pin(convert_workbook(file, first_sheet)),
     all_sheets: |file| Box::pin(convert_workbook(file, |text| text)),
+    decode,
     text: |bytes| table_text(bytes).map(encoding::to_nfc),
     backup: |bytes| delimited::normalise_backup(table_text(bytes)?),
     keys: key_list::detect_layout,
@@ -162,15 +169,15 @@ async fn convert_workbook(file: Blob, select_sheets: fn(String) -> String) -> Re
 /// Lazy-loads the import chunk.
 ///
 /// # Errors
-/// Fails if the chunk cannot be fetched.
+/// Fails with a message if the chunk cannot be fetched.
 #[cfg(feature = "split")]
-pub async fn load_importers() -> Result<Importers, ImportBlocked> {
+pub async fn load_importers() -> Result<Importers, &'static str> {
     #[wasm_split_helpers::wasm_split(files, fallible)]
     fn fetched() -> Result<Importers, wasm_split_helpers::SplitLoaderError> {
         Ok(IMPORTERS)
     }
     let missing = "A part of the program did not arrive. Are you online? Then open the file again.";
-    fetched().await.map_err(|_| ImportBlocked::Invalid(missing))
+    fetched().await.map_err(|_| missing)
 }
 
 /// Returns the importers, which an unsplit build always has.
@@ -178,7 +185,7 @@ pub async fn load_importers() -> Result<Importers, ImportBlocked> {
 /// # Errors
 /// Never fails.
 #[cfg(not(feature = "split"))]
-pub async fn load_importers() -> Result<Importers, ImportBlocked> {
+pub async fn load_importers() -> Result<Importers, &'static str> {
     Ok(IMPORTERS)
 }
 

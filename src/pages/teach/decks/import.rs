@@ -127,7 +127,7 @@ async fn parse_source(source: &ImportSource, options: ImportOptions) -> Result<P
     if source.blob.size() > SAVED_BYTES_MAX as f64 {
         return Err(ImportBlocked::Invalid("It is too large for a deck. Put its cards into several files."));
     }
-    let importers = file_import::load_importers().await?;
+    let importers = file_import::load_importers().await.map_err(ImportBlocked::Invalid)?;
     let bytes = file_import::read_bytes(&(importers.all_sheets)(source.blob.clone()).await?).await?;
     let text = (importers.text)(&bytes)?;
     browser::yield_now().await;

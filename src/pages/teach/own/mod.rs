@@ -12,7 +12,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::story_editor::{self, EditorProps};
-use crate::platform::file_import::decode;
+use crate::platform::file_import::load_importers;
 use crate::platform::loader::fetch_bytes;
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::truncate;
@@ -86,16 +86,22 @@ async fn read_all(root: &str, attachments: &[(&str, String)]) -> Result<Vec<Stri
     for (noun, value) in attachments {
         texts.push(match unpack(value, noun)? {
             Source::Text(text) => text,
-            Source::File(path) => match fetch_bytes(&browser::absolute_url(&format!("{root}{path}"))).await {
-                Ok(bytes) if bytes.len() <= SAVED_BYTES_MAX => decode(&bytes)
-                    .map_err(|error| format!("The file “{}” was not opened. {}", truncate(&path), error.message()))?
-                    .into_owned(),
-                Ok(_) => return Err(format!("The file “{}” is too large for a {noun}.", truncate(&path))),
-                Err(why) => return Err(format!("The file “{}” could not be fetched: {why}.", truncate(&path))),
-            },
+            Source::File(path) => fetch_file(root, &path, noun).await?,
         });
     }
     Ok(texts)
+}
+
+async fn fetch_file(root: &str, path: &str, noun: &str) -> Result<String, String> {
+    let name = truncate(path);
+    let bytes = fetch_bytes(&browser::absolute_url(&format!("{root}{path}"))).await;
+    let bytes = bytes.map_err(|why| format!("The file “{name}” could not be fetched: {why}."))?;
+    if bytes.len() > SAVED_BYTES_MAX {
+        return Err(format!("The file “{name}” is too large for a {noun}."));
+    }
+
+    let text = (load_importers().await?.decode)(&bytes);
+    text.map(String::from).map_err(|error| format!("The file “{name}” was not opened. {}", error.message()))
 }
 
 /// Renders the page for a link that cannot be opened.

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 use super::results::challenge_nav;
 use super::storage::load_all;
-use crate::platform::file_import::{DecodeError, decode};
+use crate::platform::file_import::{DecodeError, load_importers};
 use crate::platform::loader::{EDITOR_STYLES, fetch_text, load_stylesheet};
 use crate::platform::navigation::{Link, use_site};
 use crate::platform::query::QueryParams;
@@ -79,7 +79,7 @@ async fn read_run(name: String, file: Blob) -> Result<OpenedRun, String> {
     }
     let bytes = browser::read_slice(&file, 0, file.size() as usize).await;
     let bytes = bytes.ok_or_else(|| format!("The browser could not read {name}. Open it again."))?;
-    let text = match decode(&bytes) {
+    let text = match (load_importers().await?.decode)(&bytes) {
         Err(error @ DecodeError::NotUtf8) => return Err(format!("{name} was not opened. {}", error.message())),
         text => text.unwrap_or_default(),
     };

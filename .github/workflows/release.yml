@@ -46,7 +46,7 @@ jobs:
           name: embedded-site
           path: dist
       - run: FAULTLINE_SITE="$PWD/dist" cargo install --locked --path . --root target/command
-      - run: ./faultline report --strict quorum r=1 && ./faultline licences > LICENSE.txt
+      - run: ./faultline report quorum r=1 && ./faultline licences > LICENSE.txt
         working-directory: target/command/bin
       - run: tar -czf "faultline-${GITHUB_REF_NAME}-${{ matrix.system }}.tar.gz" -C target/command/bin faultline LICENSE.txt
       - uses: actions/upload-artifact@v7

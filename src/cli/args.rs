@@ -25,19 +25,20 @@ pub enum Command {
     /// Serve the playground and open it in your browser (the default)
     Serve(ServeArgs),
     /// Run a lab or solve an exercise, and print the result
-    #[command(after_help = "Examples:\n  faultline report --strict quorum \"r=1&do=0 write c0 x=1;9 read c1 x\"\n  \
-                            faultline report --strict \"http://127.0.0.1:8080/labs/quorum/?r=1\"\n  \
-                            faultline report solve/quorums \"find=r&n=8&w=6\"")]
+    #[command(after_help = "Examples:\n  faultline report quorum \"r=1&do=0 write c0 x=1;9 read c1 x\"\n  \
+                            faultline report \"http://127.0.0.1:8080/labs/quorum/?r=1\"\n  \
+                            faultline report solve/quorums \"find=r&n=8&w=6\"\n\n\
+                            Exits with 2 and prints no result if a setting is invalid or unknown, or if `trace=` differs.")]
     Report {
         /// A lab's id, such as `quorum`, a sheet such as `solve/ring`, or the URL of either
         lab: String,
         /// The lab's settings and steps, as a query string: plain, or encoded as in a link
         #[arg(allow_hyphen_values = true)]
         query: Option<String>,
-        /// Print one JSON object, with the lab, query, fingerprint, notes, lines and numeric results
+        /// Print one JSON object, with the lab, query, fingerprint, lines and numeric results
         #[arg(long)]
         json: bool,
-        /// Exit with 2 and print no result if a setting is invalid or unknown, or if `trace=` differs
+        /// Has no effect: an invalid or unknown setting is always an error
         #[arg(long)]
         strict: bool,
         /// Also explain the first anomaly of each kind, and try the changes that might have prevented it

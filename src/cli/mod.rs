@@ -39,8 +39,8 @@ pub fn main() -> ExitCode {
 fn run(command: Command) -> Result<ExitCode, String> {
     match command {
         Command::Serve(ServeArgs { port, no_open }) => serve::serve(port, !no_open, StartPage::default())?,
-        Command::Report { lab, query, json, strict, why } => {
-            print(report::report(&lab, query.as_deref(), report::Options { json, strict, why })?);
+        Command::Report { lab, query, json, why, .. } => {
+            print(report::report(&lab, query.as_deref(), report::Options { json, why })?);
         }
         Command::EmbedOptions { lab } => print(report::embed_options(&lab)?),
         Command::Play { file, steps, challenge, seed, .. } => {

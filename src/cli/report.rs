@@ -12,12 +12,10 @@ use super::{solve, why};
 #[derive(Clone, Copy)]
 pub struct Options {
     pub json: bool,
-    /// Whether any note is an error.
-    pub strict: bool,
     pub why: bool,
 }
 
-/// Runs a lab and returns its report. Notes about the query go to stderr, or into the JSON.
+/// Runs a lab and returns its report. Fails if any part of the query cannot be used as given.
 ///
 /// Without a `query`, `lab` may also be the URL of a lab. It may also name a sheet of Solve.
 pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String, String> {
@@ -38,11 +36,10 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
     if attachment::value(fragment, attachment::STORY).is_some() {
         notes.push("story: a link’s own story is not run here; give the `scenario` of one of its steps".to_owned());
     }
-    check_notes(&notes, options)?;
+    check_notes(&notes)?;
 
     let explanations = if options.why { Some(why::explain(descriptor, query)?) } else { None };
     if !options.json {
-        notes.iter().for_each(|note| eprintln!("note: {note}"));
         let why = explanations.map(|explanations| format!("\n\n{}", why::to_text(&explanations))).unwrap_or_default();
         return Ok(format!("{}\nFingerprint: {}{why}", report.text, report.fingerprint));
     }
@@ -53,7 +50,7 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
         "lab": lab,
         "query": (descriptor.canonical)(query),
         "fingerprint": report.fingerprint,
-        "notes": notes,
+        "notes": [],
         "lines": report.text.lines().collect::<Vec<_>>(),
         "results": results,
     });
@@ -63,15 +60,15 @@ pub fn report(lab: &str, query: Option<&str>, options: Options) -> Result<String
     Ok(object.to_string())
 }
 
-/// Fails if there are notes, and the options make them errors.
-pub(super) fn check_notes(notes: &[String], options: Options) -> Result<(), String> {
-    if options.strict && !notes.is_empty() {
-        return Err(format!(
-            "the query cannot be run as given. Without --strict, it would run with these notes:\n  {}",
-            notes.join("\n  ")
-        ));
+/// Fails if there are notes, because the result would answer another question than the one that was asked.
+pub(super) fn check_notes(notes: &[String]) -> Result<(), String> {
+    if notes.is_empty() {
+        return Ok(());
     }
-    Ok(())
+    Err(format!(
+        "the query cannot be run as given. A browser would open it with these notes:\n  {}",
+        notes.join("\n  ")
+    ))
 }
 
 /// Returns a note if the query is a permalink to a run with another fingerprint.
@@ -122,8 +119,8 @@ fn unknown_lab(lab: &str) -> String {
 mod tests {
     use super::*;
 
-    const TEXT: Options = Options { json: false, strict: false, why: false };
-    const STRICT: Options = Options { json: false, strict: true, why: false };
+    const TEXT: Options = Options { json: false, why: false };
+    const JSON: Options = Options { json: true, why: false };
 
     #[test]
     fn a_url_gives_the_same_report_as_its_lab_and_query() {
@@ -137,22 +134,21 @@ mod tests {
     }
 
     fn json_report(url: &str) -> Value {
-        report(url, None, Options { json: true, ..TEXT }).expect("a report").parse().expect("valid JSON")
+        report(url, None, JSON).expect("a report").parse().expect("valid JSON")
     }
 
     #[test]
-    fn only_a_trace_that_differs_is_noted() {
+    fn only_a_trace_that_differs_is_refused() {
         let copied = json_report("labs/quorum/?live=156ms&r=1&do=&at=100ms&trace=2.v0nc2w6#main");
         assert_eq!((&copied["fingerprint"], &copied["notes"]), (&json!("v0nc2w6"), &json!([])));
-        let note = json_report("quorum?r=1&trace=2.aaaaaaa")["notes"][0].to_string();
+        let note = report("quorum?r=1&trace=2.aaaaaaa", None, TEXT).expect_err("another run");
         assert!(note.contains("aaaaaaa") && note.contains("9nbp71g"), "{note}");
     }
 
     #[test]
     fn the_json_has_the_lines_of_the_text_and_the_query_that_ran() {
-        let (json, text) = (json_report("quorum?w=99&r=1"), report("quorum", Some("r=1"), TEXT).unwrap());
+        let (json, text) = (json_report("quorum?seed=1&r=1"), report("quorum", Some("r=1"), TEXT).unwrap());
         assert_eq!((&json["lab"], &json["query"]), (&json!("quorum"), &json!("r=1")));
-        assert_eq!(json["notes"].as_array().unwrap().len(), 1);
         assert_eq!(json["lines"], json!(text.rsplit_once('\n').unwrap().0.lines().collect::<Vec<_>>()));
         assert_eq!(json_report("commit")["results"], json!({}));
     }
@@ -184,19 +180,19 @@ mod tests {
     }
 
     #[test]
-    fn strict_turns_every_note_into_an_error() {
+    fn a_query_that_is_not_understood_gives_no_result() {
         for (url, key) in [
             ("availability?d=a+99%25+>", "d: "),
             ("quorum?colour=red", "colour: "),
+            ("quorum?w=99&r=1", "w: "),
             ("quorum?r=1&trace=2.aaaaaaa", "trace: "),
             ("labs/quorum/#story=1.abc", "story: "),
         ] {
-            assert!(report(url, None, TEXT).is_ok(), "{url}");
-            for json in [false, true] {
-                assert!(report(url, None, Options { json, ..STRICT }).is_err_and(|error| error.contains(key)), "{url}");
+            for options in [TEXT, JSON] {
+                assert!(report(url, None, options).is_err_and(|error| error.contains(key)), "{url}");
             }
         }
-        assert_eq!(report("quorum?r=1&amp;w=1", None, STRICT), report("quorum", Some("r=1&w=1"), TEXT));
+        assert_eq!(report("quorum?r=1&amp;w=1", None, TEXT), report("quorum", Some("r=1&w=1"), TEXT));
     }
 
     #[test]
@@ -207,9 +203,9 @@ mod tests {
             ("quorum", "r=1&do=0 crash r2"),
             ("quorum", "r=a*b+c*d"),
         ] {
-            let expected = report(lab, Some(plain), Options { json: true, ..STRICT }).expect(plain);
+            let expected = report(lab, Some(plain), JSON).expect(plain);
             let json: Value = expected.parse().unwrap();
-            assert_eq!(report(lab, json["query"].as_str(), Options { json: true, ..STRICT }), Ok(expected));
+            assert_eq!(report(lab, json["query"].as_str(), JSON), Ok(expected));
         }
     }
 }

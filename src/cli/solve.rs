@@ -33,17 +33,16 @@ pub fn report(id: &str, linked_query: &str, query: Option<&str>, options: Option
         examples
             .map(|given| format!("{}: not given; used the example {}", given.key, given.example.replace('\n', "; "))),
     );
-    check_notes(&notes, options)?;
+    check_notes(&notes)?;
 
     let text = sheet.to_text(&solution, &evaluation.readings);
     if !options.json {
-        notes.iter().for_each(|note| eprintln!("note: {note}"));
         return Ok(text);
     }
     let object = json!({
         "sheet": id,
         "query": sheet.to_shared_query(),
-        "notes": notes,
+        "notes": [],
         "lines": text.lines().collect::<Vec<_>>(),
         "answers": solution.answers.iter().map(answer_json).collect::<Vec<_>>(),
     });

@@ -55,11 +55,13 @@ fn the_report_takes_a_sheets_link_and_names_what_is_wrong() {
 
     for (args, message) in [
         (&["solve/quorums", "n=3&w=4&r=1"][..], "w: expected a whole number from 1 to 3"),
-        (&["--strict", "solve/quorums", "n=7&w=4"], "r: not given; used the example 2"),
+        (&["solve/quorums", "n=7&w=4"], "r: not given"),
+        (&["solve/quorums", "n=7&w=4&r=4&colour=red"], "colour: "),
         (&["solve/rings"], "the sheets are availability, "),
     ] {
         let output = report(args);
         assert_eq!(output.status.code(), Some(2), "{args:?}");
+        assert!(output.stdout.is_empty(), "{args:?}: {output:?}");
         assert!(String::from_utf8_lossy(&output.stderr).contains(message), "{args:?}: {output:?}");
     }
 }

@@ -19,7 +19,7 @@ use self::typed_notation::TypedDiagram;
 use super::strings;
 use crate::lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, Lens, SeedSetting, Setting, SettingValue, TextSetting,
-    fallback_message, fingerprint_field, lens, row, state_row,
+    fingerprint_field, lens, row, state_row,
 };
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::platform::query::truncate;
@@ -319,27 +319,23 @@ impl SettingValue<AvailabilityConfig> for DiagramValue {
     /// Text that is valid as it stands is not rewritten without need, so that released links keep their runs.
     fn read(&self, config: &mut AvailabilityConfig, text: &str) -> Result<(), String> {
         let typed = TypedDiagram::new(text).map_err(as_clause)?;
-        let as_it_stands = if typed.changes_meaning() { None } else { text.parse().ok() };
-        let diagram = match as_it_stands {
+        let as_it_stands = if typed.changes_meaning() { None } else { text.parse::<Diagram>().ok() };
+
+        // In `error up 2%`, the `up` answers the question about `error 2%`, and is no part of the name.
+        let diagram = match as_it_stands.filter(|diagram| !typed_notation::is_doubtful(&diagram.to_string())) {
             Some(diagram) => diagram,
             None => typed.plain().parse().map_err(|error| typed.describe(&error))?,
         };
+        if let Some(doubt) = typed.doubt() {
+            return Err(doubt);
+        }
+
         config.set_diagram(diagram);
         Ok(())
     }
 
-    /// A link cannot be asked what it means, so a doubtful name keeps its reading and gets a warning.
-    fn read_lenient(&self, config: &mut AvailabilityConfig, text: &str, warn: &mut dyn FnMut(String)) {
-        if let Err(error) = self.read(config, text) {
-            return warn(fallback_message(error, &self.write(config)));
-        }
-        if let Some(doubt) = TypedDiagram::new(text).ok().and_then(|typed| typed.doubt()) {
-            warn(doubt);
-        }
-    }
-
     fn write(&self, config: &AvailabilityConfig) -> String {
-        config.diagram.to_string()
+        typed_notation::format(&config.diagram)
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {
@@ -558,5 +554,22 @@ mod tests {
         let (typed, warnings) = parse("a 99,95 % > b mtbf 1,000,000 h mttr 4 hours");
         assert_eq!((typed, warnings), (parse("a 99.95% > b mtbf 1000000h mttr 4h").0, Vec::new()));
         assert!(parse("a mtbf 1,000 h mttr 1h").1[0].message.contains("1000 or 1."));
+    }
+
+    #[test]
+    fn a_doubtful_diagram_in_a_link_is_not_used() {
+        for text in ["disk dies 2%", "a 99% > error 2%", "web and db 99%"] {
+            let (config, warnings) = AvailabilityConfig::from_query(&query::write(&[("d", text.to_owned())]));
+            assert_eq!((config, warnings.len()), (AvailabilityConfig::default(), 1), "{text}");
+        }
+    }
+
+    #[test]
+    fn the_labs_own_link_is_never_doubtful() {
+        for text in ["error 2%", "a 99% > (2 of 3 failover 40% mttr 2h | b 9%)"] {
+            let mut config = AvailabilityConfig::default();
+            config.set_diagram(parse_builtin(text));
+            assert_eq!(AvailabilityConfig::from_query(&config.to_query()), (config, Vec::new()), "{text}");
+        }
     }
 }

@@ -148,13 +148,15 @@ pub fn doubt(component: &ReadComponent) -> Option<String> {
     let has_spaces = words.len() > 1 && !typed.contains(name.as_str());
     if has_spaces && describes_structure(&words) {
         return Some(format!(
-            "`{label}` is read as the name of one component; write `>` for series, `|` for parallel or `1 of 3` for \
+            "`{label}` would be read as the name of one component; write `>` for series, `|` for parallel or `1 of 3` for \
              replicas, or else `{name}` to keep the name"
         ));
     }
     let first_line = typed.trim().lines().next().unwrap_or_default();
     if has_spaces && !first_line.contains(label.split(' ').next_back().unwrap_or_default()) {
-        return Some(format!("`{label}` is on two lines, but is read as one name; put `>` or `|` between components"));
+        return Some(format!(
+            "`{label}` is on two lines, but would be read as one name; put `>` or `|` between components"
+        ));
     }
 
     let Rating::Spec(Spec::Percent { up, .. }) = rating else { return None };
@@ -171,7 +173,7 @@ pub fn doubt(component: &ReadComponent) -> Option<String> {
     (is_doubtful && !is_explicit).then(|| {
         let subject = if words.len() > 1 { label.rsplit_once(' ').map_or("", |(first, _)| first) } else { "disk" };
         format!(
-            "`{label}` is read as a name, and {up}% as its availability; write `{subject} fails {up}%` for a probability \
+            "`{label}` would be read as a name, and {up}% as its availability; write `{subject} fails {up}%` for a probability \
              of failure, or `{label} up {up}%` to keep this reading"
         )
     })

@@ -44,6 +44,24 @@ pub fn normalise(text: &str) -> Result<String, String> {
     Ok(TypedDiagram::new(text)?.plain())
 }
 
+/// Returns whether a component's name may hold a word that was not meant as a name.
+pub fn is_doubtful(text: &str) -> bool {
+    TypedDiagram::new(text).is_ok_and(|typed| typed.doubt().is_some())
+}
+
+/// Formats a diagram so that it reads back without a question: `error 2%` is written as `error up 2%`.
+pub fn format(diagram: &Diagram) -> String {
+    diagram.to_string().split_inclusive(['>', '|', '(', ')']).map(without_doubt).collect()
+}
+
+fn without_doubt(component: &str) -> String {
+    let before_percentage = component.find('%').and_then(|sign| component[..sign].rfind(' '));
+    match before_percentage {
+        Some(at) if is_doubtful(component) => format!("{} up{}", &component[..at], &component[at..]),
+        _ => component.to_owned(),
+    }
+}
+
 impl TypedDiagram {
     /// Splits and rewrites a text.
     ///

@@ -23,6 +23,33 @@ pub fn parse_percent(text: &str) -> Result<Decimal, String> {
     }
 }
 
+/// Fails on an availability such as `0.9999`, which may be a fraction or a percentage.
+///
+/// # Errors
+/// Gives the spelling of both readings.
+pub fn reject_bare_fraction(text: &str) -> Result<(), String> {
+    let is_fraction = |number: &Decimal| *number > Decimal::ZERO && *number <= Decimal::from(1);
+    let Some(number) = parse_percent(text).ok().filter(|number| is_fraction(number) && !text.contains('%')) else {
+        return Ok(());
+    };
+
+    let scale = number.scale().max(2);
+    let percent = number.digits_at_scale(scale.into()).and_then(|digits| Decimal::new(digits, scale - 2));
+    Err(format!(
+        "`{number}` could be a fraction or a percentage; write `{}%` or `{number}%`",
+        percent.unwrap_or(number)
+    ))
+}
+
+/// Parses an availability in percent. Up to 1, it needs its `%`.
+///
+/// # Errors
+/// Describes the expected input.
+pub fn parse_availability(text: &str) -> Result<Decimal, String> {
+    reject_bare_fraction(text)?;
+    parse_percent(text)
+}
+
 /// Parses a seed.
 ///
 /// # Errors

@@ -7,7 +7,7 @@ use super::run::AlertMetrics;
 use super::strings;
 use crate::lab_kit::goals::values::whole;
 use crate::lab_kit::goals::{Condition, Table};
-use crate::platform::query_values::{millionths, parse_percent};
+use crate::platform::query_values::{millionths, parse_availability};
 
 /// Returns the lab's table of goal measures.
 pub fn measures() -> Table<Settings, AlertMetrics> {
@@ -39,7 +39,7 @@ pub fn measures() -> Table<Settings, AlertMetrics> {
     table.bound("load_max", "10", whole, |settings, _, max| {
         Condition::new(strings::goal_load(&max.text), max.admits(u64::from(settings.per_hour)))
     });
-    table.bound("objective_min", "99.9", parse_percent, |settings, _, min| {
+    table.bound("objective_min", "99.9", parse_availability, |settings, _, min| {
         let allowed_ppm = 1_000_000 - millionths(min.value);
         Condition::new(strings::goal_objective(&min.text), settings.allowed_ppm <= allowed_ppm)
     });

@@ -68,7 +68,9 @@ fn every_condition_rejects_junk() {
 #[test]
 fn plausible_mistakes_are_bad_values() {
     for (lab, name, value) in [
+        ("alarm", "objective_min", "0.999"),
         ("availability", "availability_min", "101"),
+        ("availability", "availability_min", "0.9999"),
         ("balancing", "trouble", "none"),
         ("cache", "refuses", "yes"),
         ("cap", "ap_converged", "maybe"),

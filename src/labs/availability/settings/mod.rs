@@ -572,4 +572,16 @@ mod tests {
             assert_eq!(AvailabilityConfig::from_query(&config.to_query()), (config, Vec::new()), "{text}");
         }
     }
+
+    #[test]
+    fn a_target_that_may_be_a_fraction_needs_its_percent_sign() {
+        for (text, fix) in [("0.9999", "`99.99%` or `0.9999%`"), ("0,9", "`90%` or `0.9%`"), ("1", "`100%` or `1%`")] {
+            let (config, warnings) = AvailabilityConfig::from_query(&format!("target={text}"));
+            assert_eq!(config.target, None, "{text}");
+            assert!(warnings[0].message.contains(fix), "{warnings:?}");
+        }
+
+        let (config, warnings) = AvailabilityConfig::from_query("target=0.5%25");
+        assert_eq!((config.to_query().as_str(), warnings), ("target=0.5%25", Vec::new()));
+    }
 }

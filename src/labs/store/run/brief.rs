@@ -17,7 +17,7 @@ use crate::labs::store::settings::{StoreConfig, Test};
 use crate::labs::store::strings;
 use crate::labs::store::strings::{stored_gb, terabytes};
 use crate::labs::store::view::exhibit::{Drills, Exhibit};
-use crate::platform::query_values::{parse_duration_in, parse_percent};
+use crate::platform::query_values::{parse_availability, parse_duration_in};
 use crate::ui::format::capitalised;
 use crate::ui::format::{pluralise, with_percent_sign};
 
@@ -42,7 +42,7 @@ pub fn measures() -> Table<(), (), (Requirement, String)> {
     table.parsed("read_latency_max", "10ms", parse_latency, |_, _, limit| {
         (Requirement::ReadsWithin(limit), format!("Reads take at most {}", strings::ms(limit)))
     });
-    table.parsed("availability_min", "99.999", parse_percent, |_, _, percent| {
+    table.parsed("availability_min", "99.999", parse_availability, |_, _, percent| {
         (Requirement::Available(from_percent(percent)), format!("At least {} available", with_percent_sign(percent)))
     });
     table

@@ -128,10 +128,11 @@ pub fn goal_text() -> Option<String> {
 /// Returns the host's goal, such as `nothing_lost:kept,leader_crashes_min:1`, as an exercise.
 pub fn goal() -> Option<Exercise> {
     let requirement = |text: &str| {
-        let (name, value) = text.split_once(':')?;
-        Some(Requirement { name: name.to_owned(), value: value.to_owned(), is_kept: false })
+        // Text without a colon stays as a nameless condition, which no lab can meet.
+        let (name, value) = text.split_once(':').unwrap_or(("", text));
+        Requirement { name: name.to_owned(), value: value.to_owned(), is_kept: false }
     };
-    let requirements = goal_text()?.split(',').filter_map(requirement).collect();
+    let requirements = goal_text()?.split(',').filter(|text| !text.is_empty()).map(requirement).collect();
     Some(Exercise { answer: Answer::Requirements(requirements), ..Exercise::default() })
 }
 
@@ -199,7 +200,7 @@ mod tests {
     fn a_goal_is_a_list_of_conditions() {
         init("embed=1&goal=nothing_lost:kept,nonsense,settings:r%3D2");
         let options: Vec<String> = goal().expect("a goal").requirements().iter().map(Requirement::to_option).collect();
-        assert_eq!(options, ["nothing_lost:kept", "settings:r=2"]);
+        assert_eq!(options, ["nothing_lost:kept", ":nonsense", "settings:r=2"]);
         init("embed=1");
         assert_eq!(goal(), None);
     }

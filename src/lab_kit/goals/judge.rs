@@ -45,8 +45,10 @@ pub struct Attempt {
 /// How far a run is from a goal.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Judgement {
-    /// The goal's conditions. Those that the lab cannot use are left out; the content has none.
+    /// The goal's conditions that the lab could evaluate.
     pub conditions: Vec<(Requirement, Condition)>,
+    /// Whether the goal has other conditions too. It is then never met.
+    pub is_incomplete: bool,
     /// In a live run, the count so far and the count that is needed.
     pub count: Option<(u32, u32)>,
     pub attempt: Option<Attempt>,
@@ -68,12 +70,14 @@ impl Judge {
         match (self, &goal.answer) {
             (_, Answer::Requirements(requirements)) => {
                 let evaluate = |it: &Requirement| Some((it.clone(), self.condition(&it.name, &it.value)?));
-                Judgement { conditions: requirements.iter().filter_map(evaluate).collect(), ..Judgement::default() }
+                let conditions: Vec<_> = requirements.iter().filter_map(evaluate).collect();
+                let is_incomplete = conditions.len() < requirements.len();
+                Judgement { conditions, is_incomplete, ..Judgement::default() }
             }
             (Judge::Live { attempt, .. }, Answer::Count { of, needed }) => {
                 let attempt = attempt(goal, of);
                 let count = attempt.as_ref().map(|attempt| (attempt.count.min(*needed), *needed));
-                Judgement { conditions: Vec::new(), count, attempt }
+                Judgement { count, attempt, ..Judgement::default() }
             }
             _ => Judgement::default(),
         }
@@ -84,7 +88,8 @@ impl Judgement {
     pub fn is_met(&self) -> bool {
         match self.count {
             Some((n, needed)) => n >= needed,
-            None => !self.conditions.is_empty() && self.conditions.iter().all(|(_, condition)| condition.is_met),
+            None if self.is_incomplete || self.conditions.is_empty() => false,
+            None => self.conditions.iter().all(|(_, condition)| condition.is_met),
         }
     }
 }

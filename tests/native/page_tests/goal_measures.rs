@@ -132,6 +132,15 @@ fn a_setting_may_be_spelt_as_in_a_link() {
 }
 
 #[test]
+fn a_goal_with_an_unreadable_condition_is_never_reached() {
+    let is_reached = |goal: &str| embedded_page("membership", query::DEFAULT_SCENE, goal).has_class("won");
+    assert!(is_reached("every:1000ms,"));
+    for unreadable in ["nose:1", "patience:11", "patience"] {
+        assert!(!is_reached(&format!("every:1000ms,{unreadable}")), "{unreadable}");
+    }
+}
+
+#[test]
 fn every_condition_in_the_content_is_in_its_table() {
     for descriptor in DESCRIPTORS {
         let lab = descriptor.lab.id;

@@ -1,8 +1,10 @@
 //! Histories whose clock is so coarse that many times are equal.
 
-use faultline_model::consistency::{Evidence, FULL_BUDGET, History, Model, QUICK_BUDGET, Record, Verdict, assess};
+use faultline_model::consistency::{
+    Evidence, FULL_BUDGET, History, Model, Obstacle, QUICK_BUDGET, Record, Verdict, assess,
+};
 
-use super::{arbitrary, check_key_orders, check_long, compare_searches, oracle, parse};
+use super::{arbitrary, check_key_orders, check_long, compare_searches, is_stopped_by_equal_times, oracle, parse};
 
 /// Rounds the times down to multiples of `step`, and changes nothing else.
 fn rounded(history: &History, step: u32) -> History {
@@ -42,13 +44,30 @@ fn equal_times_order_only_one_clients_own_operations() {
 }
 
 #[test]
+fn a_crowded_instant_is_allowed_only_if_the_keys_orders_fit_together() {
+    // Five pairs of clients each write one key, and at the same instant go on to read the other.
+    let verdicts = |read: u8| {
+        let pair =
+            |[x, y]: [&str; 2]| format!("P{x}: W({x})1@0..2 R({y}){read}@2..4; P{y}: W({y})1@0..2 R({x}){read}@2..4;");
+        let pairs = [["a", "b"], ["c", "d"], ["e", "f"], ["g", "h"], ["i", "j"]].map(pair);
+        check_long(&parse(&pairs.concat())).verdicts
+    };
+
+    assert_eq!(verdicts(1), [Verdict::Allowed; 6]);
+    assert_eq!(verdicts(0)[0], Verdict::Undecided(Obstacle::EqualTimes));
+    assert_eq!(verdicts(0).map(Verdict::is_allowed), [None; 6]);
+}
+
+#[test]
 fn rounding_down_the_times_of_a_linearizable_history_keeps_it_linearizable() {
     for (seed, step) in (0..20).flat_map(|seed| [2, 5, 20, 100].map(|step| (seed, step))) {
         let short = imported(&rounded(&arbitrary(seed, 14, u32::MAX), step));
         assert_eq!(assess(&short, Model::Linearizable, FULL_BUDGET).verdicts[0], Verdict::Allowed, "{seed} {step}");
         let long = imported(&rounded(&arbitrary(seed, 200, u32::MAX), step));
-        match check_long(&long).evidence {
-            Evidence::KeyOrders(orders) => check_key_orders(&long, &orders),
+        let assessment = check_long(&long);
+        match &assessment.evidence {
+            Evidence::KeyOrders(orders) => check_key_orders(&long, orders),
+            Evidence::None if is_stopped_by_equal_times(&long, &assessment) => {}
             // With dozens of each client's operations at one instant, the budget may run out.
             Evidence::None if step == 100 => {}
             _ => panic!("{seed} {step}: {}", long.to_text(" ; ")),

@@ -25,8 +25,8 @@ pub fn measures() -> Table<Settings, AlertMetrics> {
     });
     table.bound("nothing_max", "0", whole, |_, metrics, max| {
         Condition::new(
-            strings::goal_false_alerts(&max.text, metrics.n_false_alerts),
-            max.admits(metrics.n_false_alerts),
+            strings::goal_false_alerts(&max.text, metrics.false_alerts().len()),
+            max.admits(metrics.false_alerts().len()),
         )
     });
     table.bound("calls_max", "0", whole, |_, metrics, max| {

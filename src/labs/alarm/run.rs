@@ -41,10 +41,16 @@ pub struct AlertMetrics {
     pub has_ended: bool,
     /// Intervals during which a paging alert fired.
     pub pages: Vec<[Tick; 2]>,
-    /// Number of pages that started outside the incident.
-    pub n_false_alerts: usize,
     /// Share of the 30-day error budget that was spent, in thousandths.
     pub used_permille: u64,
+}
+
+impl AlertMetrics {
+    /// Returns the times of the pages that started outside the incident.
+    pub fn false_alerts(&self) -> Vec<Tick> {
+        let is_outside = |at: &Tick| self.incident.is_none_or(|[from, until]| *at < from || *at > until);
+        self.pages.iter().map(|[at, _]| *at).filter(is_outside).collect()
+    }
 }
 
 /// Computes the summary metrics of a run.
@@ -63,19 +69,8 @@ pub fn metrics(settings: &Settings, outcome: &AlertOutcome) -> AlertMetrics {
     let is_reset_pending = incident_end.zip(reset_time).is_some_and(|(until, after)| until + after == end)
         && outcome.pages().last().is_some_and(|[_, to]| *to > end);
 
-    let is_false_alert = |[at, _]: &&[Tick; 2]| incident.is_none_or(|[from, until]| *at < from || *at > until);
-    let n_false_alerts = pages.iter().filter(is_false_alert).count();
     let [_, used_permille] = budget_used_permille(settings, outcome.counts.n_failed(end));
-    AlertMetrics {
-        incident,
-        detection_time,
-        reset_time,
-        is_reset_pending,
-        has_ended,
-        pages,
-        n_false_alerts,
-        used_permille,
-    }
+    AlertMetrics { incident, detection_time, reset_time, is_reset_pending, has_ended, pages, used_permille }
 }
 
 /// Returns the thousandths of the error budget that `n_failed` requests use: rounded down, and rounded to the nearest.

@@ -173,10 +173,12 @@ pub fn budget(settings: &Settings) -> String {
 
 /// Returns the chart label for the first page.
 pub fn page_label(metrics: &AlertMetrics) -> String {
-    match (metrics.n_false_alerts, metrics.detection_time) {
-        (0, after) => format!("detected in {}", short_duration(after.unwrap_or_default())),
-        (1, _) => "a false alarm".to_owned(),
-        (n, _) => format!("{n} false alarms"),
+    let false_alerts = metrics.false_alerts();
+    let is_false = false_alerts.first() == metrics.pages.first().map(|[from, _]| from);
+    match false_alerts.len() {
+        _ if !is_false => format!("detected in {}", short_duration(metrics.detection_time.unwrap_or_default())),
+        1 => "a false alarm".to_owned(),
+        n => format!("{n} false alarms"),
     }
 }
 
@@ -274,10 +276,11 @@ fn reset_status(metrics: &AlertMetrics) -> VerdictStatus {
 }
 
 fn false_alarm_verdict(metrics: &AlertMetrics) -> VerdictLine {
-    let n = metrics.n_false_alerts;
+    let false_alerts = metrics.false_alerts();
+    let n = false_alerts.len();
     let status = if n == 0 { VerdictStatus::Holds } else { VerdictStatus::Violated };
     let sentence = format!("Pages outside an incident: {n}. A ticket wakes nobody, so it does not count.");
-    verdict("There are no false alarms", status, sentence, metrics.pages.first().map(|[from, _]| *from))
+    verdict("There are no false alarms", status, sentence, false_alerts.first().copied())
 }
 
 fn reset_time(metrics: &AlertMetrics) -> String {
@@ -301,7 +304,7 @@ pub fn results(settings: &Settings, metrics: &AlertMetrics) -> Vec<[String; 2]> 
     let all = [
         ("Paged (detection time)", detection),
         ("Keeps firing after the errors (reset time)", reset_time(metrics)),
-        ("False alarms", metrics.n_false_alerts.to_string()),
+        ("False alarms", metrics.false_alerts().len().to_string()),
         ("Error budget spent", percent_from_permille(metrics.used_permille, 1)),
         ("Error budget: failures allowed in 30 days", (settings.budget_millionths() / 1_000_000).to_string()),
     ];
@@ -458,5 +461,18 @@ mod tests {
     fn a_small_budget_keeps_its_fraction() {
         let budgets = ["load=10", ""].map(|query| budget(&AlarmConfig::from_query(query).0.run));
         assert_eq!(budgets, ["7.2 failures", "72,000 failures"]);
+    }
+
+    #[test]
+    fn a_true_page_is_not_shown_as_the_false_alarm() {
+        let settings = AlarmConfig::default().run;
+        let metrics = AlertMetrics {
+            incident: Some([10, 20].map(Tick::from_mins)),
+            pages: vec![[12, 25].map(Tick::from_mins), [40, 45].map(Tick::from_mins)],
+            ..metrics(&settings, &outcome(&settings))
+        };
+
+        assert_eq!(false_alarm_verdict(&metrics).show_at, Some(Tick::from_mins(40)));
+        assert!(page_label(&metrics).starts_with("detected in"));
     }
 }

@@ -5,7 +5,7 @@ use faultline_model::placement::ring::node_label;
 use faultline_model::placement::salt::SaltPosition;
 use faultline_model::placement::strategy::Strategy;
 
-use super::server_load::HOT;
+use super::view_model::HOT;
 use crate::labs::placement::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use crate::labs::placement::settings::{AccessKind, PlacementConfig};
 use crate::labs::placement::strings;

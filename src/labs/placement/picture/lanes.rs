@@ -2,14 +2,12 @@
 
 use yew::prelude::*;
 
-use super::view_model::{self, ColumnVm, LaneLayout, Lanes, format_tenths};
+use super::view_model::{self, ColumnVm, HOT, LaneLayout, Lanes, format_tenths};
 use crate::labs::placement::run::{Measure, PlacementRun, StrategyOutcome};
 use crate::labs::placement::strings;
 use crate::ui::viewport::Viewport;
 use faultline_model::placement::ring::node_label;
 
-/// Load above which a node is highlighted as hot, in thousandths of its fair share.
-const HOT: u32 = 1_500;
 /// Line height of the fan-out labels.
 const LINE: i32 = 150;
 /// Height of a strategy's title in the static visualisation.
@@ -108,7 +106,7 @@ fn lane_contents(
     });
     let columns = vm.columns.iter().enumerate().map(|(nth, column_vm)| {
         let hottest = view_model::busiest(&shares[nth], &run.fair);
-        let is_hot = run.times_fair(shares[nth][hottest], hottest) > HOT;
+        let is_hot = run.skew(outcome, measures[nth], hottest) >= HOT;
         column(nth, column_vm, strings::busiest_label(run, outcome, measures[nth]), is_hot)
     });
 
@@ -147,4 +145,41 @@ fn fan_out_labels(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html
         }
     };
     html! { <g class="asks">{ for (0..).zip(strings::fan_out_labels(run, outcome)).map(line) }</g> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab_kit::settings::setting::Config;
+    use crate::labs::placement::picture::load_bars::render_bars;
+    use crate::labs::placement::settings::PlacementConfig;
+    use crate::ssg::render;
+
+    #[derive(Properties, PartialEq)]
+    struct PictureProps {
+        percent: u32,
+        is_lanes: bool,
+    }
+
+    #[component]
+    fn Picture(props: &PictureProps) -> Html {
+        let query = format!("data=users&access=celebrity&show=hash&percent={}", props.percent);
+        let (config, _) = PlacementConfig::from_query(&query);
+        let run = PlacementRun::new(&config);
+        let outcome = run.outcome(config.strategy);
+        if props.is_lanes {
+            lanes(&run, outcome, &Measure::ALL, &LaneLayout::WIDE)
+        } else {
+            render_bars(&run, outcome, false)
+        }
+    }
+
+    #[test]
+    fn the_lanes_and_the_bars_agree_on_what_is_hot() {
+        let has_hot = |percent, is_lanes| render::<Picture>(PictureProps { percent, is_lanes }).contains("hot\"");
+        for percent in (0..=30).step_by(2) {
+            assert_eq!(has_hot(percent, true), has_hot(percent, false), "{percent} %");
+        }
+        assert!(has_hot(30, true) && !has_hot(0, true));
+    }
 }

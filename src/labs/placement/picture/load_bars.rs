@@ -5,14 +5,12 @@
 use faultline_model::placement::ring::node_label;
 use yew::prelude::*;
 
-use super::view_model::busiest;
+use super::view_model::{HOT, busiest};
 use crate::labs::placement::run::{Measure, PlacementRun, StrategyOutcome};
 use crate::labs::placement::strings;
 
 /// Largest per-server difference at which two measures share a chart, in thousandths of an equal share.
 const MERGE_TOLERANCE: u32 = 50;
-/// Load from which a server is overloaded, in thousandths of its fair share.
-const HOT: u32 = 1_300;
 /// Minimum axis range in thousandths of an equal share, so that nearly even loads look even.
 const SCALE_MIN: u32 = 2_000;
 

@@ -5,15 +5,13 @@ use faultline_model::placement::strategy::Strategy;
 use yew::prelude::*;
 
 use super::parts::{ana, server_outline, side_panel};
-use super::view_model::busiest;
+use super::view_model::{HOT, busiest};
 use crate::labs::placement::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use crate::labs::placement::settings::{AccessKind, PlacementConfig};
 use crate::labs::placement::strings;
 use crate::viz::avatar::Expression;
 use crate::viz::shapes::{self, SMALL, Tone, lines, picture_size, rect, rounded_rect, stroke, text};
 
-/// Load from which a server is overloaded, in thousandths of its fair share.
-pub const HOT: u32 = 1_300;
 /// Minimum column width for a server's outline and name. Narrower servers are plain boxes.
 const NAME_WIDTH_MIN: i32 = 24;
 /// Minimum column width at which every bar shows its value. In narrower columns, only the busiest does.

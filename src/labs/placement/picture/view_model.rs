@@ -6,6 +6,8 @@
 //!
 //! Lengths are in tenths of an SVG unit, and loads in thousandths of an equal share.
 
+/// Load from which a server is overloaded, in thousandths of its fair share.
+pub const HOT: u32 = 1_300;
 /// Number of keys displayed.
 pub const CELLS: usize = 200;
 /// Load at which bars are clipped, in thousandths of an equal share. Their labels give the true value.

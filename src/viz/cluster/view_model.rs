@@ -526,6 +526,11 @@ impl Speech {
         self.term == Some(&labels::LOST_WRITE)
     }
 
+    /// Returns the value on the bubble's first card.
+    fn value(&self) -> Option<i64> {
+        self.cards[0].map(|card| card.value)
+    }
+
     /// Creates a bubble with text and a value card.
     pub fn with_value(text: &'static str, value: i64, style: ValueStyle, expression: Expression) -> Speech {
         Speech { text, cards: [Some(ValueCard { value, style }), None], expression, ..Speech::default() }
@@ -568,27 +573,30 @@ impl SpeechBuilder {
         let mut series = TimeSeries::default();
         series.push(Tick::ZERO, Speech::default());
 
+        let mut bubbles = self.bubbles.iter().filter(|(speaker, ..)| *speaker == client).peekable();
         let mut losses = self.losses.iter().filter(|(speaker, ..)| *speaker == client).peekable();
-        let mut loss_ends = Tick::ZERO;
-        let mut deferred = None;
-        for (_, at, speech) in self.bubbles.iter().filter(|(speaker, ..)| *speaker == client) {
-            while let Some((_, from, loss)) = losses.next_if(|(_, from, _)| from <= at) {
-                series.push(*from, *loss);
-                loss_ends = *from + LOSS_DURATION;
+        let mut hidden: Option<Speech> = None;
+        while let Some((_, from, loss)) = losses.next() {
+            while let Some((_, at, speech)) = bubbles.next_if(|(_, at, _)| at < from) {
+                series.push(*at, *speech);
             }
-            if *at < loss_ends {
-                deferred = Some(*speech);
-                continue;
+            series.push(*from, *loss);
+
+            let ends = *from + LOSS_DURATION;
+            let next_loss = losses.peek().map(|(_, at, _)| *at).filter(|at| *at < ends);
+            while let Some((_, _, speech)) = bubbles.next_if(|(_, at, _)| *at < next_loss.unwrap_or(ends)) {
+                hidden = Some(*speech);
             }
 
-            if let Some(speech) = deferred.take() {
-                series.push(loss_ends, speech);
+            // The lost write's own acknowledgement may arrive after the loss, and must not replace it.
+            hidden = hidden.filter(|speech| speech.value() != loss.value());
+            if let Some(speech) = hidden.take_if(|_| next_loss.is_none()) {
+                series.push(ends, speech);
             }
-            series.push(*at, *speech);
         }
 
-        for (_, from, loss) in losses {
-            series.push(*from, *loss);
+        for (_, at, speech) in bubbles {
+            series.push(*at, *speech);
         }
         series
     }
@@ -621,5 +629,20 @@ mod tests {
         let spoken = &builder.build(1)[0];
         let text = |ms: u64| spoken.at(Tick(ms * 1_000)).map(|speech| speech.text);
         assert_eq!([5, 15, 25, 40, 70, 90].map(text), ["", "Write", "Lost", "Lost", "Saved", "Write"].map(Some));
+    }
+
+    #[test]
+    fn the_last_bubble_follows_a_loss_unless_it_acknowledges_the_lost_write() {
+        let texts = |saved: i64| {
+            let mut builder = SpeechBuilder::default();
+            builder.report_loss(0, Tick::from_millis(20), 7);
+            let speech = Speech::with_value("Saved", saved, ValueStyle::Anomalous, Expression::Good);
+            builder.say(0, Tick::from_millis(30), speech);
+
+            let spoken = builder.build(1).remove(0);
+            [40, 50].map(|ms| spoken.at(Tick::from_millis(ms)).map(|speech| speech.text))
+        };
+        assert_eq!(texts(8), [Some("Lost"), Some("Saved")]);
+        assert_eq!(texts(7), [Some("Lost"), Some("Lost")]);
     }
 }

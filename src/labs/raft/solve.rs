@@ -141,6 +141,17 @@ impl Servers {
         entries
     }
 
+    /// Explains why an entry on a majority is not committed. A log that ends in a later term lacks it, so it missed a
+    /// majority in its own term (§5.4.2 of the paper).
+    fn why_uncommitted(&self, index: usize, term: u16) -> String {
+        let lacks_it = |server: u8| self.logs.log(server).get(index - 1) != Some(&term);
+        let overwriters = self.names_where(|server| lacks_it(server) && self.logs.can_win(server));
+        if overwriters.is_empty() {
+            return format!("no: it reached a majority only after term {term}, and no later entry is committed");
+        }
+        format!("no: {} could overwrite it", join_words(&overwriters, "or"))
+    }
+
     fn illustrate(self, solution: Solution, marks: Marks) -> Solution {
         let is_lettered = self.names.iter().enumerate().all(|(nth, name)| *name == labelled::letter(nth));
         let adds = if is_lettered {
@@ -241,16 +252,11 @@ fn committed(givens: &Givens) -> Solved {
     let on_a_majority = servers.entries_on_a_majority();
 
     let row = |&(index, term): &(usize, u16)| {
-        let could_overwrite =
-            |server: u8| logs.last(server).term > term && logs.log(server).get(index - 1) != Some(&term);
-        let verdict = match index <= right {
-            true => "may be committed".to_owned(),
-            false => format!("no: {} could overwrite it", join_words(&servers.names_where(could_overwrite), "or")),
-        };
+        let verdict = if index <= right { "may be committed".to_owned() } else { servers.why_uncommitted(index, term) };
         vec![format!("index {index}, term {term}"), servers.holders(index, term).join(", "), verdict]
     };
-    let rule =
-        "An entry is safe if every log that ends in a later term has it too. That also commits all entries before it.";
+    let rule = "A leader commits an entry of its own term once a majority has it, and with it all earlier entries. Every \
+                log that ends in a later term then has that entry too.";
     let step = Equation::concluding(
         "The entries on a majority",
         rule,
@@ -262,7 +268,7 @@ fn committed(givens: &Givens) -> Solved {
     let last_on_a_majority = on_a_majority.last().map_or(0, |(index, _)| *index);
     let wrong = mistakes([(
         last_on_a_majority as f64,
-        "That entry is on a majority, but a server with a later term could still overwrite it.",
+        "That entry is on a majority, but that commits it only if it got there in its own term.",
     )]);
     let answer = Answer::count(right as u32, "", wrong).with_hint("an index, or 0");
 

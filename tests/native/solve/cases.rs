@@ -49,6 +49,18 @@ fn a_working_uses_no_repair_time_that_was_not_given() {
 }
 
 #[test]
+fn only_a_server_that_can_be_elected_is_said_to_overwrite_an_entry() {
+    let working =
+        |logs: &str| String::from_utf8(report(&["solve/raft", &format!("find=committed&logs={logs}")]).stdout).unwrap();
+
+    let unelectable = working("S1: 1 2 4;S2: 1 2 5;S3: 1 2 5;S4: 1;S5: 1 3");
+    assert!(unelectable.contains("only after term 2") && !unelectable.contains("overwrite"), "{unelectable}");
+
+    let figure_8 = working("S1: 1 2 4;S2: 1 2;S3: 1 2;S4: 1;S5: 1 3");
+    assert!(figure_8.contains("S5 could overwrite it"), "{figure_8}");
+}
+
+#[test]
 fn the_report_takes_a_sheets_link_and_names_what_is_wrong() {
     let linked = report(&["https://example.org/faultline/solve/quorums/?find=r&n=8&w=6"]);
     assert!(String::from_utf8_lossy(&linked.stdout).contains("Answer: R = 3"));

@@ -9,6 +9,8 @@ use crate::content::{Tolerance, Unit};
 pub const MILLION: u64 = 1_000_000;
 /// An answer within this multiple of the tolerance is near: probably a rounding error rather than a wrong method.
 const NEAR_FACTOR: u64 = 10;
+/// However wide the tolerance, rounding explains no more than a tenth of the value.
+const NEAR_DIVISOR: u64 = 10;
 /// Values are displayed with four significant digits, that is, with a mantissa below this.
 const MANTISSA_LIMIT: u64 = 10_000;
 
@@ -32,7 +34,7 @@ pub enum Value {
 pub enum NumberVerdict {
     /// Within the tolerance.
     Right,
-    /// Outside the tolerance, but within ten times it.
+    /// Outside the tolerance, but so little that rounding may explain it.
     Near,
     Wrong,
 }
@@ -136,6 +138,10 @@ fn percent_to_fraction(percent: &str) -> String {
 pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> NumberVerdict {
     match (given, right) {
         (Value::Time(given), Value::Time(right)) => grade_integer(given.0, right.0, tolerance),
+        // For an exact count, off by one is near.
+        (Value::Count(given), Value::Count(right)) if tolerance == Tolerance::Absolute(0) => {
+            verdict(given == right, given.abs_diff(right) <= MILLION)
+        }
         (Value::Count(given), Value::Count(right)) => grade_integer(given, right, tolerance),
         (Value::Share(given), Value::Share(right)) => {
             let Tolerance::Relative(ppm) = tolerance else { return NumberVerdict::Wrong };
@@ -146,8 +152,9 @@ pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> NumberVerdict 
                 (given.down - right.down, right.down)
             };
             let limit = reference * f64::from(ppm) / MILLION as f64;
+            let rounding = (limit * NEAR_FACTOR as f64).min(reference / NEAR_DIVISOR as f64);
             // Behind a row of nines, an answer with too few digits is near, although it is not right.
-            let near = if right.down < 0.01 { reference / 2.0 } else { 0.0 }.max(limit * NEAR_FACTOR as f64);
+            let near = if right.down < 0.01 { reference / 2.0 } else { 0.0 }.max(rounding);
             // The extra term absorbs floating-point rounding.
             verdict(deviation.abs() <= limit + 1e-12 * reference, deviation.abs() <= near)
         }
@@ -156,17 +163,10 @@ pub fn grade(given: Value, right: Value, tolerance: Tolerance) -> NumberVerdict 
 }
 
 fn grade_integer(given: u64, right: u64, tolerance: Tolerance) -> NumberVerdict {
-    let deviation = u128::from(given.abs_diff(right));
-    let (limit, near) = match tolerance {
-        Tolerance::Relative(ppm) => {
-            let limit = u128::from(right) * u128::from(ppm) / u128::from(MILLION);
-            (limit, limit * u128::from(NEAR_FACTOR))
-        }
-        // For an exact count, off by one is near.
-        Tolerance::Absolute(0) => (0, u128::from(MILLION)),
-        Tolerance::Absolute(limit) => (limit.into(), u128::from(limit) * u128::from(NEAR_FACTOR)),
-    };
-    verdict(deviation <= limit, deviation <= near)
+    let error = given.abs_diff(right);
+    let limit = deviation(right, tolerance);
+    let near = limit.saturating_mul(NEAR_FACTOR).min(right / NEAR_DIVISOR);
+    verdict(error <= limit, error <= near)
 }
 
 fn verdict(is_right: bool, is_near: bool) -> NumberVerdict {
@@ -241,6 +241,20 @@ mod tests {
             (Value::Time(Tick(5)), count(5), Tolerance::Absolute(2), NumberVerdict::Wrong),
         ];
         for (given, right, tolerance, expect) in table {
+            assert_eq!(grade(given, right, tolerance), expect, "{given:?} for {right:?}");
+        }
+    }
+
+    #[test]
+    fn an_answer_that_rounding_cannot_explain_is_not_near() {
+        let time = |us: u64| Value::Time(Tick(us));
+        for (given, right, tolerance, expect) in [
+            (time(35_400), time(20_500), Tolerance::Absolute(1_500), NumberVerdict::Wrong),
+            (time(22_100), time(20_500), Tolerance::Absolute(1_500), NumberVerdict::Near),
+            (time(900_000), time(20_000), Tolerance::Absolute(0), NumberVerdict::Wrong),
+            (time(35_400), time(20_500), Tolerance::Relative(100_000), NumberVerdict::Wrong),
+            (share(0.45), share(0.25), Tolerance::Relative(100_000), NumberVerdict::Wrong),
+        ] {
             assert_eq!(grade(given, right, tolerance), expect, "{given:?} for {right:?}");
         }
     }

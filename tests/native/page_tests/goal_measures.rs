@@ -68,7 +68,9 @@ fn every_condition_rejects_junk() {
 #[test]
 fn plausible_mistakes_are_bad_values() {
     for (lab, name, value) in [
+        ("alarm", "objective_min", "0.999"),
         ("availability", "availability_min", "101"),
+        ("availability", "availability_min", "0.9999"),
         ("balancing", "trouble", "none"),
         ("cache", "refuses", "yes"),
         ("cap", "ap_converged", "maybe"),
@@ -127,6 +129,15 @@ fn a_warning_names_the_problem_and_the_fix() {
 #[test]
 fn a_setting_may_be_spelt_as_in_a_link() {
     assert!(embedded_page("membership", query::DEFAULT_SCENE, "every:1000ms").has_class("won"));
+}
+
+#[test]
+fn a_goal_with_an_unreadable_condition_is_never_reached() {
+    let is_reached = |goal: &str| embedded_page("membership", query::DEFAULT_SCENE, goal).has_class("won");
+    assert!(is_reached("every:1000ms,"));
+    for unreadable in ["nose:1", "patience:11", "patience"] {
+        assert!(!is_reached(&format!("every:1000ms,{unreadable}")), "{unreadable}");
+    }
 }
 
 #[test]

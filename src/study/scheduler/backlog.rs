@@ -4,7 +4,8 @@
 //! 60 cards overdue    20 today    14    13    13    then new cards resume
 //! ```
 //!
-//! Due dates do not change. A postponed card just waits for its day, which does not count as a lapse.
+//! Due dates do not change. A postponed card just waits for its day, which does not count as a lapse. Nothing is
+//! postponed if an exam is too near for that.
 
 use crate::platform::local_date::Day;
 
@@ -27,6 +28,11 @@ pub fn return_day(days: impl Iterator<Item = Day>, today: Day) -> Option<Day> {
         last = last.max(Some(day));
     }
     returned_on
+}
+
+/// Returns the most days that it takes to clear a backlog.
+pub fn n_days_to_clear(n_backlog: usize) -> u32 {
+    (n_backlog.div_ceil(BACKLOG_PER_DAY_MAX) as u32).max(N_DAYS + 1)
 }
 
 /// Returns how many backlog cards to review on the day `n_days_since` days after the return.

@@ -1,7 +1,7 @@
 //! The review schedule at a point in time, and today's queue derived from it.
 
 use super::backlog::{self, BACKLOG_PER_DAY_MAX};
-use super::forecast::new_card_quota;
+use super::forecast::{exceeds_daily_cap, new_card_quota};
 use super::fsrs_state::{CardMemory, ReviewStep, Scheduler};
 use crate::platform::local_date::{Day, LocalTime};
 use crate::study::progress::{Progress, StudySettings, sorted_indices};
@@ -75,18 +75,29 @@ impl<'a> Schedule<'a> {
             returned_on: None,
         };
 
+        let (n_seen, n_cards) = schedule.n_seen();
+        let n_unseen_before_today = n_cards - n_seen + schedule.n_started();
         if let Some(returned_on) = returned_on
             && overdue.len() > BACKLOG_PER_DAY_MAX
+            && schedule.has_time_to_catch_up(overdue.len(), n_unseen_before_today)
         {
             schedule.catch_up(returned_on, overdue);
         }
         // No new cards are introduced while a backlog remains.
         if schedule.returned_on.is_none() {
-            let (n_seen, n_cards) = schedule.n_seen();
-            let n_unseen_before_today = n_cards - n_seen + schedule.n_started();
             schedule.new_today = new_card_quota(settings, today, n_unseen_before_today);
         }
         schedule
+    }
+
+    /// Returns whether catching up would take less than half the days until the exam, and leave enough of them for the
+    /// unseen cards.
+    fn has_time_to_catch_up(&self, n_overdue: usize, n_unseen: usize) -> bool {
+        let Some(exam) = self.settings.exam.filter(|exam| *exam >= self.today) else { return true };
+
+        let n_days_needed = backlog::n_days_to_clear(n_overdue);
+        let n_days_after = exam.since(self.today).saturating_sub(n_days_needed);
+        n_days_after > n_days_needed && !exceeds_daily_cap(self.settings, n_unseen, n_days_after)
     }
 
     /// Spreads the cards that were overdue at the return over several days.
@@ -309,6 +320,22 @@ pub(super) mod tests {
         let plan = schedule.plan(|id| matches!(id, "a" | "b" | "c"));
         assert_eq!(plan.queue, ["a", "c"]);
         assert_eq!((plan.n_due, plan.n_new), (1, 1));
+    }
+
+    #[test]
+    fn catching_up_never_takes_the_days_that_an_exam_needs() {
+        let ids: Vec<String> = (0..400).map(|n| format!("card-{n}")).collect();
+        let first_day: Vec<String> = ids[..30].iter().map(|id| format!("{id} 100.9 good")).collect();
+        let mut progress = progress(&first_day.join(", "));
+
+        // The student returns on day 110.
+        for (exam, n_cards, expected) in
+            [(111, 60, (30, 30, 0)), (120, 400, (30, 40, 0)), (120, 60, (20, 0, 10)), (105, 60, (20, 0, 10))]
+        {
+            progress.settings.exam = Some(Day(exam));
+            let plan = Schedule::new(ids[..n_cards].iter().map(String::as_str), &progress, noon(110)).plan(|_| true);
+            assert_eq!((plan.n_due, plan.n_new, plan.n_postponed), expected, "{n_cards} cards by day {exam}");
+        }
     }
 
     /// Results of a simulated month: the student studies every evening, with ten new cards a day, and recalls each card

@@ -133,7 +133,7 @@ impl Activity {
         other.entries.iter().for_each(|entry| self.insert(entry.clone()));
     }
 
-    fn insert(&mut self, entry: Entry) {
+    pub(super) fn insert(&mut self, entry: Entry) {
         match self.entries.binary_search_by(|known| known.key().cmp(&entry.key())) {
             Err(index) => self.entries.insert(index, entry),
             Ok(index) => {

@@ -2,8 +2,8 @@
 
 use super::log::{Activity, Entry, Kind};
 use crate::content::{self, LABS, LISTED_CHALLENGES, Lab, STORY_LENGTHS, Topic};
-use crate::platform::course_path;
 use crate::platform::route::Route;
+use crate::platform::{browser, course_path};
 use crate::study::progress::{Mastery, Progress};
 
 /// The student's progress in one lab.
@@ -89,10 +89,13 @@ impl Activity {
     /// comes before its topic's cards, and the cards are passed once each has been tried.
     pub fn resume_point(&self, progress: &Progress) -> Option<ResumePoint> {
         let path: Vec<Route> = course_path::steps().collect();
-        let place = |entry: &Entry| Some((entry.at, path.iter().position(|route| is_about(entry, route))?));
+        let now = if browser::IS_BROWSER { browser::now_ms() as u64 } else { u64::MAX };
+        // An entry from a clock that was ahead ranks last, or it would hold "Continue" in place until its time.
+        let place =
+            |entry: &Entry| Some((entry.at <= now, entry.at, path.iter().position(|route| is_about(entry, route))?));
         let latest = self.entries.iter().filter_map(place).max();
 
-        if let Some((_, start)) = latest {
+        if let Some((_, _, start)) = latest {
             let mut onward = path[start..].iter().chain(&path[..start]);
             if let Some(unfinished) = onward.find_map(|route| self.resume_at(route, progress)) {
                 return Some(unfinished);

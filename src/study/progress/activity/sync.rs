@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::log::Activity;
+use super::log::{Activity, Entry, Kind};
 use super::recorder::Recorded;
 use crate::platform::browser::storage::StorageError;
 use crate::study::progress::storage::{ACTIVITY, Storage, StorageStatus};
@@ -43,9 +43,9 @@ impl ActivityState {
         let _ = activity.merge_text(&recorded.lines);
 
         let deleted_at = storage.read(DELETED_AT_KEY).ok().flatten().and_then(|at| at.parse::<u64>().ok());
-        // Progress has been deleted since the last sync, so only later entries stay.
+        // Progress has been deleted since the last sync, so only what has been done since then stays.
         if deleted_at != self.deleted_at {
-            activity.entries.retain(|entry| Some(entry.at) > deleted_at);
+            activity.entries.retain(|entry| Some(entry.at) > deleted_at && entry.at <= now);
         }
 
         let imported = if let Trigger::Import(text) = trigger { text } else { "" };
@@ -60,9 +60,13 @@ impl ActivityState {
         report.corrupt += &corrupt;
         activity.join(&stored);
 
-        // An entry from a clock that was ahead would otherwise hold "Continue" in place until that time.
-        for entry in &mut activity.entries {
-            entry.at = entry.at.min(now);
+        // A step from a clock that was ahead would otherwise hide later steps. Other entries keep their times, since it
+        // may be today's clock that is wrong.
+        for step in activity.entries.iter_mut().filter(|entry| entry.kind == Kind::Step) {
+            step.at = step.at.min(now);
+        }
+        for result in self.new_results(recorded) {
+            supersede_future_result(&mut activity, result, now);
         }
 
         // If storage is empty, the user may have cleared site data on purpose. Write back only after new activity.
@@ -73,6 +77,28 @@ impl ActivityState {
         let written =
             if is_storage_behind || cleans_up { ACTIVITY.save(storage, &report, &activity.to_text()) } else { Ok(()) };
         ActivityState { activity: Rc::new(activity), status: report.status(written), deleted_at }
+    }
+
+    /// Lists the results among the `recorded` lines, oldest first. An exam records its results again whenever it is
+    /// opened, and those are left out.
+    fn new_results(&self, recorded: &Recorded) -> Vec<Entry> {
+        let mut log = Activity::default();
+        let _ = log.merge_text(&recorded.lines);
+
+        let mut results = log.entries;
+        results.retain(|entry| matches!(entry.kind, Kind::Right | Kind::Wrong));
+        results.retain(|entry| !self.activity.entries.contains(entry));
+        results.sort_by_key(|entry| entry.at);
+        results
+    }
+}
+
+/// Dates a new result after the latest one of its question, if that is in the future.
+fn supersede_future_result(activity: &mut Activity, result: Entry, now: u64) {
+    if let Some(latest) = activity.result(&result.subject, &result.item)
+        && latest.at > now
+    {
+        activity.insert(Entry { at: latest.at.saturating_add(1), ..result });
     }
 }
 
@@ -197,5 +223,22 @@ mod tests {
         tab.record(&disk.view(), "step,cap,2,101");
         let state = tab.state.sync(&disk.view(), &tab.recorded, Trigger::ThisTab, 102);
         assert_eq!(*state.activity, activity("step,cap,2,101"));
+    }
+
+    #[test]
+    fn a_clock_that_is_behind_changes_no_result() {
+        let saved = "story,cap,,400 wrong,cap,a,500 right,cap,a,600";
+        let text = activity(saved).to_text();
+        let disk = FakeStorage::with(&[("faultline.activity", text.as_str())]);
+        assert_eq!(Tab::default().sync(&disk), activity(saved));
+        assert_eq!(disk.texts.borrow()["faultline.activity"], text);
+    }
+
+    #[test]
+    fn a_result_from_the_future_does_not_hide_a_new_one() {
+        let (disk, mut tab) = (FakeStorage::with(&[("faultline.activity", "wrong,cap,a,999\n")]), Tab::default());
+        tab.sync(&disk);
+        tab.record(&disk.view(), "right,cap,a,90");
+        assert_eq!(tab.sync(&disk), activity("wrong,cap,a,999 right,cap,a,1000"));
     }
 }

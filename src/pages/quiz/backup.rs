@@ -4,6 +4,7 @@ use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use crate::platform::file_import::delimited::split_cut_line;
 use crate::platform::file_import::{self, ImportBlocked};
 use crate::study::backup::{self, Restored};
 use crate::study::decks::DecksHandle;
@@ -13,6 +14,9 @@ use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::{BACKUP_FILE_NAME, ProgressHandle};
 use crate::ui::format::{join_words, pluralise};
 use crate::ui::widgets::{confirming_button, hint};
+
+const CUT_OFF: &str = " The file is cut off in the middle of a line, so the rest of your work is missing from it. Copy or \
+                       export the backup again, and import that.";
 
 /// Renders the section with the Export, Import and Delete buttons.
 #[hook]
@@ -117,19 +121,25 @@ async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
 }
 
 fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text: &str) -> String {
-    let (progress, work) = backup::split(text);
+    let (whole_lines, cut_line) = split_cut_line(text);
+    let (progress, work) = backup::split(whole_lines);
     let imported = match handle.import(&progress) {
         Ok(imported) => imported,
         Err(error) => return format!("{name} was not imported: {error}. Your progress is unchanged."),
     };
     let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added));
 
-    let more = if is_in_backup(&progress) { " Your progress in labs and lessons is restored." } else { "" };
+    let more = if is_in_backup(&progress) && cut_line.is_empty() {
+        " Your progress in labs and lessons is restored."
+    } else {
+        ""
+    };
     let exams: String = restored.attempts.iter().map(exam_sentence).collect();
     let work = work_sentences(&restored);
+    let warning = if cut_line.is_empty() { "" } else { CUT_OFF };
     // A backup with only homework would otherwise start with "0 answers added".
     if imported.n_added == 0 && !exams.is_empty() {
-        return format!("{name} is imported.{exams}{more}{work}");
+        return format!("{name} is imported.{warning}{exams}{more}{work}");
     }
 
     let added = pluralise(imported.n_added, "answer");
@@ -138,7 +148,7 @@ fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text
         1 => "; 1 was there already".to_owned(),
         n => format!("; {n} were there already"),
     };
-    format!("{added} added from {name}{known}.{more}{work}{exams}")
+    format!("{added} added from {name}{known}.{warning}{more}{work}{exams}")
 }
 
 /// Describes what happened to an attempt at an exam, after a space.

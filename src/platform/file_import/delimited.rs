@@ -165,11 +165,27 @@ pub fn unescape_formula(cell: String) -> String {
 pub fn normalise_backup(text: String) -> Result<String, ImportBlocked> {
     let lines = find_separator(Precedence::CommaFirst, |separator| {
         let rows = Rows::new(&text, separator).map(backup_cells);
-        let mut rows = rows.skip_while(|row| row[0] != "faultline-progress" || row.len() < 2).peekable();
-        rows.peek()?;
-        Some(backup_lines(rows))
+        let mut rows: Vec<_> = rows.skip_while(|row| row[0] != "faultline-progress" || row.len() < 2).collect();
+
+        // Some spreadsheets write no last line break, but they pad every row to the same length.
+        let n_columns = rows.first()?.len();
+        let is_last_row_whole = n_columns > 2 && rows.last()?.len() >= n_columns;
+        let cut_line = if is_last_row_whole { "" } else { split_cut_line(&text).1 };
+        if !cut_line.is_empty() {
+            rows.pop();
+        }
+        Some(backup_lines(rows.into_iter()).map(|lines| lines + cut_line))
     });
     lines.unwrap_or(Ok(text))
+}
+
+/// Splits a backup into its whole lines and a last line that lacks its line break, because the file is cut off there.
+/// [`normalise_backup`] leaves such a line as it is.
+pub fn split_cut_line(text: &str) -> (&str, &str) {
+    match text.rsplit_once('\n') {
+        Some((_, last)) if !last.trim().is_empty() => text.split_at(text.len() - last.len()),
+        _ => (text, ""),
+    }
 }
 
 fn backup_cells(row: Result<Row, ImportError>) -> Vec<String> {

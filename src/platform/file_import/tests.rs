@@ -93,6 +93,7 @@ fn a_backup_survives_being_resaved_by_a_spreadsheet() {
         format!("sep=,\n{padded}"),
         padded.replace("a,5,good", "A,5.0,Good"),
         padded.replace(',', ";"),
+        padded.trim_end().to_owned(),
         padded.replace(',', "\t").replace('\n', "\r\n"),
         backup.replace("good,,,", "good"),
         backup.replace("faultline-progress,2", "\"faultline-progress\",\"2\""),
@@ -109,6 +110,18 @@ fn a_backup_survives_being_resaved_by_a_spreadsheet() {
     assert!(
         matches!((IMPORTERS.backup)(rounded.as_bytes()), Err(ImportBlocked::Invalid(message)) if message.contains("rounded"))
     );
+}
+
+#[test]
+fn a_backup_that_is_cut_off_in_any_line_is_recognised() {
+    let backup = include_str!("../../../tests/saved/backup-2.csv");
+    let first_line_end = backup.find('\n').expect("the backup has several lines");
+    for length in first_line_end + 1..=backup.len() {
+        let file = &backup[..length];
+        let whole_lines = file.trim_end_matches(|c: char| c != '\n');
+        let text = (IMPORTERS.backup)(file.as_bytes()).expect("no time is rounded");
+        assert_eq!(delimited::split_cut_line(&text), (whole_lines, &file[whole_lines.len()..]));
+    }
 }
 
 #[test]

@@ -4,6 +4,8 @@ use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::study_settings::update_settings;
+use crate::platform::browser;
 use crate::platform::file_import::delimited::split_cut_line;
 use crate::platform::file_import::{self, ImportBlocked};
 use crate::study::backup::{self, Restored};
@@ -11,9 +13,10 @@ use crate::study::decks::DecksHandle;
 use crate::study::exam::{ImportOutcome, Imported};
 use crate::study::progress::activity::is_in_backup;
 use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::{BACKUP_FILE_NAME, ProgressHandle};
+use crate::study::progress::{BACKUP_FILE_NAME, Plan, ProgressHandle};
 use crate::ui::format::{join_words, pluralise};
-use crate::ui::widgets::{confirming_button, hint};
+use crate::ui::notice::notice;
+use crate::ui::widgets::{button, confirming_button, hint, paragraph, placeholder};
 
 const CUT_OFF: &str = " The file is cut off in the middle of a line, so the rest of your work is missing from it. Copy or \
                        export the backup again, and import that.";
@@ -23,13 +26,14 @@ const CUT_OFF: &str = " The file is cut off in the middle of a line, so the rest
 pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_import: &Callback<()>) -> Html {
     let message = use_state(String::new);
     let is_confirming = use_state(|| false);
+    let other_plan = use_state(|| None::<Plan>);
 
     let on_export = {
         let handle = handle.clone();
         let message = message.clone();
         Callback::from(move |_| message.set(export_backup(&handle)))
     };
-    let on_file = importer(handle, decks, &message, on_import);
+    let on_file = importer(handle, decks, &message, other_plan.setter(), on_import);
     let on_delete_all = {
         let handle = handle.clone();
         let message = message.clone();
@@ -67,8 +71,37 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
             </div>
             { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs, exams and homework.") }
             <p class="message" data-announce="">{ &*message }</p>
+            { plan_offer(handle, &other_plan, &message) }
         </section>
     }
+}
+
+/// Offers the plan of the backup that was imported last, if the student has another one.
+fn plan_offer(
+    handle: &ProgressHandle,
+    other_plan: &UseStateHandle<Option<Plan>>,
+    message: &UseStateHandle<String>,
+) -> Html {
+    let Some(plan) = (**other_plan).clone() else { return placeholder() };
+
+    let n_topics = plan.topics.len();
+    let topics = if n_topics == 0 { "no chosen topics".to_owned() } else { pluralise(n_topics, "topic") };
+    let exam = plan.exam.map_or("no exam date".to_owned(), |day| format!("an exam on {day}"));
+    let text = format!("Your own plan is unchanged. The backup’s plan has {topics} and {exam}.");
+
+    let handle = handle.clone();
+    let other_plan = other_plan.setter();
+    let message = message.setter();
+    let on_use = Callback::from(move |_: MouseEvent| {
+        update_settings(&handle, |settings| settings.exam = plan.exam);
+        handle.set_selected_topics(plan.topics.clone());
+        other_plan.set(None);
+        message.set("The backup’s plan has replaced yours.".to_owned());
+        browser::focus_after_render(".transfer .file input".to_owned(), browser::focus);
+    });
+
+    let content = html! { <>{ paragraph(text) }<p class="actions">{ button("Use the backup’s plan", on_use) }</p></> };
+    notice("The backup has another revision plan", content)
 }
 
 /// Saves the backup file, and says how that went.
@@ -85,6 +118,7 @@ fn importer(
     handle: &ProgressHandle,
     decks: &DecksHandle,
     message: &UseStateHandle<String>,
+    other_plan: UseStateSetter<Option<Plan>>,
     on_import: &Callback<()>,
 ) -> Callback<Event> {
     let handle = handle.clone();
@@ -100,9 +134,10 @@ fn importer(
         let decks = decks.clone();
         let message = message.clone();
         let on_import = on_import.clone();
+        let other_plan = other_plan.clone();
         spawn_local(async move {
             message.set(match read_backup(&file).await {
-                Ok(text) => import_message(&file.name(), &handle, &decks, &text),
+                Ok(text) => import_message(&file.name(), &handle, &decks, &text, &other_plan),
                 Err(ImportBlocked::Invalid(error)) => format!("{} was not imported. {error}", file.name()),
                 Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
             });
@@ -120,13 +155,20 @@ async fn read_backup(file: &File) -> Result<String, ImportBlocked> {
     (importers.backup)(&bytes)
 }
 
-fn import_message(name: &str, handle: &ProgressHandle, decks: &DecksHandle, text: &str) -> String {
+fn import_message(
+    name: &str,
+    handle: &ProgressHandle,
+    decks: &DecksHandle,
+    text: &str,
+    other_plan: &UseStateSetter<Option<Plan>>,
+) -> String {
     let (whole_lines, cut_line) = split_cut_line(text);
     let (progress, work) = backup::split(whole_lines);
-    let imported = match handle.import(&progress) {
+    let (imported, plan) = match handle.import(&progress) {
         Ok(imported) => imported,
         Err(error) => return format!("{name} was not imported: {error}. Your progress is unchanged."),
     };
+    other_plan.set(plan);
     let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added));
 
     let more = if is_in_backup(&progress) && cut_line.is_empty() {

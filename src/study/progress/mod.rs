@@ -16,7 +16,8 @@
 //! backup and a browser that cleared its data all converge on the same reviews.
 //!
 //! `review` defines one log entry, and `review_log` the text format and the merge. `settings` and `selected_topics`
-//! hold the study preferences. `storage` has the keys, and the rules for corrupt and newer data that decks and exams
+//! hold the study preferences, and `plan` guards them during an import.
+//! `storage` has the keys, and the rules for corrupt and newer data that decks and exams
 //! share. `storage_events` notices other tabs' writes, `tab_sync` reconciles a tab with storage, `provider` shares the
 //! result with components, and `backup_reminder` guards against eviction. `fault_tests` simulates a month of storage
 //! failures. `tests/saved/` has a file in every released format, and all of them must keep loading.
@@ -27,6 +28,7 @@ pub mod activity;
 pub mod backup_reminder;
 #[cfg(test)]
 pub mod fault_tests;
+mod plan;
 mod provider;
 mod review;
 mod review_log;
@@ -36,6 +38,7 @@ pub mod storage;
 pub mod storage_events;
 mod tab_sync;
 
+pub use plan::Plan;
 pub use provider::{BACKUP_FILE_NAME, ProgressHandle, ProgressProvider, StorageBanner, use_progress};
 pub use review::{AnswerMode, Rating, Review};
 pub use review_log::{CardCounts, Mastery, Progress, sorted_indices};

@@ -11,6 +11,7 @@ use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::plan::Plan;
 use super::review::Review;
 use super::review_log::{MergeStats, Progress, ProgressError};
 use super::selected_topics::{self, SelectedTopics};
@@ -87,19 +88,24 @@ impl ProgressHandle {
         self.state.dispatch(Action::SelectTopics(selected_ids));
     }
 
-    /// Merges in a backup file. Unreadable lines are quarantined.
+    /// Merges in a backup file. Unreadable lines are quarantined. Also returns the backup's plan if the student has
+    /// another one, which stays.
     ///
     /// # Errors
     /// Returns a `ProgressError` and changes nothing if the file is not a usable backup.
-    pub fn import(&self, text: &str) -> Result<MergeStats, ProgressError> {
-        let (imported, corrupt) = Progress::parse(text)?;
+    pub fn import(&self, text: &str) -> Result<(MergeStats, Option<Plan>), ProgressError> {
+        let (mut imported, corrupt) = Progress::parse(text)?;
         activity::import(text).map_err(ProgressError::TooNew)?;
-        let result = (*self.progress).clone().join(&imported);
+
+        let own = Plan { exam: self.progress.settings.exam, topics: (*self.selected_topics).clone() };
+        let topics = selected_topics::from_backup(text).unwrap_or_default();
+        let (plan, other_plan) = own.import(Plan { exam: imported.settings.exam, topics });
+        imported.settings = plan.apply_to(self.progress.settings.max(imported.settings));
+
+        let stats = (*self.progress).clone().join(&imported);
         self.state.dispatch(Action::Join(imported, corrupt));
-        if let Some(selected_ids) = selected_topics::from_backup(text) {
-            self.set_selected_topics(selected_ids);
-        }
-        Ok(result)
+        self.set_selected_topics(plan.topics);
+        Ok((stats, other_plan))
     }
 
     /// Downloads a backup, including any quarantined lines. `work` holds the lines of the other documents.

@@ -106,7 +106,7 @@ impl Attempts {
 
     /// Returns the attempt here that is the same piece of work as one in a `backup`, because the student has pressed
     /// Begin on both devices. Results stay apart, and so do timed attempts, since one's clock would end the other.
-    /// Attempts whose answers conflict may be those of two students.
+    /// Attempts may be those of two students unless they have the same name and their answers agree.
     fn begun_separately(&self, theirs: &Attempt, backup: &Attempts) -> Option<&Attempt> {
         let own = self.latest_at_exam(&theirs.exam_id)?;
         if backup.latest_at_exam(&theirs.exam_id) != Some(theirs) {
@@ -117,9 +117,9 @@ impl Attempts {
         let is_known_apart =
             self.iter().any(|it| it.is_same_attempt(theirs)) || backup.iter().any(|it| it.is_same_attempt(own));
         let is_open_ended = |attempt: &Attempt| attempt.submitted_at.is_none() && attempt.config().minutes.is_none();
-        let has_other_name = !own.name.is_empty() && !theirs.name.is_empty() && own.name != theirs.name;
+        let has_same_name = !own.name.trim().is_empty() && own.name == theirs.name;
         if is_known_apart
-            || has_other_name
+            || !has_same_name
             || own.conflicts_with(theirs)
             || !is_open_ended(own)
             || !is_open_ended(theirs)

@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn attempts_that_were_begun_on_two_devices_join_unless_they_conflict_or_one_is_timed_or_handed_in() {
+    fn one_students_attempts_on_two_devices_join_unless_they_conflict_or_one_is_timed_or_handed_in() {
         let timed = WEEK_1.replace("none", "20");
         let calculations = "seed=7&minutes=none&topics=reliability&numbers=own&questions=problem-mission";
         for (query, submitted_at, outcome, expected) in [
@@ -278,10 +278,28 @@ mod tests {
             begin(&mut phone, &phone_disk, query, 2);
             answer(&mut phone, &phone_disk, query, 1);
             change(&mut phone, &phone_disk, query, |attempt| attempt.submitted_at = submitted_at);
+            change(&mut laptop, &laptop_disk, query, |attempt| attempt.set_name("Ana"));
+            change(&mut phone, &phone_disk, query, |attempt| attempt.set_name("Ana"));
 
             assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].outcome, outcome);
             assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].n_answers, 0);
             assert_eq!(stored(&laptop_disk), expected);
+        }
+    }
+
+    #[test]
+    fn attempts_that_may_be_those_of_two_students_stay_apart() {
+        for (own_name, other_name) in [("", ""), ("Ana", ""), ("", "Ben"), ("Ana", "Ben")] {
+            let [(mut own, own_disk), (mut other, other_disk)] = Default::default();
+            begin(&mut own, &own_disk, WEEK_1, 1);
+            answer(&mut own, &own_disk, WEEK_1, 0);
+            change(&mut own, &own_disk, WEEK_1, |attempt| attempt.set_name(own_name));
+            begin(&mut other, &other_disk, WEEK_1, 2);
+            answer(&mut other, &other_disk, WEEK_1, 1);
+            change(&mut other, &other_disk, WEEK_1, |attempt| attempt.set_name(other_name));
+
+            own.import(&own_disk.view(), &other.attempts);
+            assert_eq!(stored(&own_disk), [(1, 1), (2, 1)]);
         }
     }
 }

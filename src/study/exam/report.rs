@@ -69,6 +69,11 @@ impl<'a> Report<'a> {
         self.attempt.clock.left_ms(self.config.limit_ms()) == 0
     }
 
+    /// Returns whether the right answers may be shown. Homework whose time ran out may yet be given extra time.
+    pub fn shows_key(&self) -> bool {
+        !(self.config.is_homework() && self.is_timed_out())
+    }
+
     /// Formats the time taken.
     pub fn time(&self) -> String {
         format_duration(self.attempt.clock.spent_ms.min(self.config.limit_ms()))
@@ -133,17 +138,24 @@ impl<'a> Report<'a> {
         }
         for (item, grade) in self.items() {
             text += &item_text(item, grade);
+            if self.shows_key() {
+                text += &key_text(item, grade);
+            }
         }
         text
     }
 }
 
-/// Formats one question's paragraph in a report.
+/// Formats a question and the student's answer for a report.
 fn item_text(item: &Item, grade: &Grade) -> String {
     let verdict = if grade.is_right { "right" } else { "not right" };
     let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| one_line(&answer.plain()));
-    let mut text = format!("\n{}. {} ({verdict})\n   answered: {given}\n", item.label, one_line(&item.prompt()));
+    format!("\n{}. {} ({verdict})\n   answered: {given}\n", item.label, one_line(&item.prompt()))
+}
 
+/// Formats the lines that correct a wrong answer.
+fn key_text(item: &Item, grade: &Grade) -> String {
+    let mut text = String::new();
     if !grade.is_right {
         text += &format!("   right: {}\n", one_line(&grade.right.plain()));
     }
@@ -231,6 +243,18 @@ mod tests {
         assert_eq!(question_set(query).items[0].id(), "common-cause-pair");
         let text = report_text(query, 0, |at, _| (at == 0).then_some(Response::Choice(1)));
         assert!(text.contains("   run: availability d=a 99.9% | b 99.9%&beta=5\n"), "{text}");
+    }
+
+    #[test]
+    fn only_homework_that_ran_out_of_time_withholds_the_key() {
+        for (title, spent_ms, shows_key) in [("&title=A", 300_000, false), ("&title=A", 9, true), ("", 300_000, true)] {
+            let mut attempt = Attempt::begin(paper(&format!("seed=7&n=3&minutes=5&topics=cap{title}")), 0);
+            attempt.clock = attempt.clock.tick(spent_ms);
+            attempt.submitted_at = Some(spent_ms);
+
+            let text = Report::new(&sitting(&attempt)).text("");
+            assert_eq!(text.contains("   right: "), shows_key, "{text}");
+        }
     }
 
     #[test]

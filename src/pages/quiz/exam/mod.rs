@@ -80,7 +80,7 @@ pub fn ExamPage() -> Html {
         }
         Some(sitting) if sitting.attempt.submitted_at.is_some() => {
             let report = Report::new(sitting);
-            match reviewed_position.filter(|at| *at < sitting.answers.len()) {
+            match reviewed_position.filter(|at| report.shows_key() && *at < sitting.answers.len()) {
                 Some(at) => review::review(&site, &report, at),
                 None => report::report(&site, &report, &attempt),
             }

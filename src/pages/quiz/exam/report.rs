@@ -30,6 +30,7 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
     let is_perfect = n_right == n;
     let unit = if report.questions.has_parts() { "marks" } else { "correct" };
     let is_homework = report.config.is_homework();
+    let shows_key = report.shows_key();
     let go_to = navigator(site, report);
 
     html! {
@@ -44,9 +45,9 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     <p class="lead">{ lead(report) }</p>
                     { for is_homework.then(|| last_step(site, report, handle)) }
                     <p class="actions">
-                        { for review_mistakes_button(report, &go_to) }
+                        { for review_mistakes_button(report, &go_to).filter(|_| shows_key) }
                         { for (!is_homework).then(|| another_exam(site, report.config, is_perfect)) }
-                        { for retry_link(report) }
+                        { for retry_link(report).filter(|_| shows_key) }
                         <Link to={Route::Quiz}>{ "Back to Quiz" }</Link>
                     </p>
                     <ul class="by-topic" aria-label="Score by topic">
@@ -56,8 +57,8 @@ pub fn report(site: &Site, report: &Report, handle: &AttemptHandle) -> Html {
                     { attempts_at_this_exam(site, handle) }
                 </div>
                 <div class="key-terms">
-                    { question_list(report, Listed::Missed, &go_to) }
-                    { question_list(report, Listed::Correct, &go_to) }
+                    { for shows_key.then(|| question_list(report, Listed::Missed, &go_to)) }
+                    { for shows_key.then(|| question_list(report, Listed::Correct, &go_to)) }
                 </div>
             </div>
         </div>
@@ -73,7 +74,9 @@ fn lead(report: &Report) -> String {
     if report.is_timed_out() {
         text += " Time ran out.";
     }
-    if report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some()) {
+    if !report.shows_key() {
+        text += " The right answers are not shown, because your teacher may give you extra time.";
+    } else if report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some()) {
         text += " What you answered wrongly will come up again in the Quiz.";
     }
     if !report.config.is_homework() {

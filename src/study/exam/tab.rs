@@ -9,6 +9,11 @@ use super::attempts::{Attempts, Imported};
 use super::identity::exam_id;
 use crate::study::progress::storage::{EXAM, LoadReport, Storage};
 
+/// Written and removed at once, to learn whether storage has room.
+const PROBE_KEY: &str = "faultline.probe";
+/// The size of a typical attempt.
+const PROBE_BYTES: usize = 4_000;
+
 /// The attempts, as one tab knows them.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct AttemptTab {
@@ -25,6 +30,11 @@ impl AttemptTab {
         let mut tab = AttemptTab::default();
         tab.refresh(storage);
         tab
+    }
+
+    /// Returns whether storage would accept a new attempt.
+    pub fn can_save(storage: &dyn Storage) -> bool {
+        storage.write(PROBE_KEY, &" ".repeat(PROBE_BYTES)).and_then(|()| storage.remove(PROBE_KEY)).is_ok()
     }
 
     /// Returns the attempt that the link with this query opens.
@@ -201,6 +211,16 @@ mod tests {
         one.discard(&disk.view(), &id);
         answer(&mut other, &disk, WEEK_2, 0);
         assert_eq!(stored(&disk), [(2, 1)]);
+    }
+
+    #[test]
+    fn full_storage_is_known_before_an_attempt_begins() {
+        let disk = FakeStorage::default();
+        assert!(AttemptTab::can_save(&disk.view()));
+        assert_eq!(disk.dump(), "");
+
+        disk.bytes_max.replace(Some(100));
+        assert!(!AttemptTab::can_save(&disk.view()));
     }
 
     #[test]

@@ -25,6 +25,8 @@ const EMPTY: &str =
 
 const TIMED: &str = "The clock starts when you press Begin, and keeps running if you close the page.";
 const UNTIMED: &str = "You can close the page, and continue later from this link. This browser keeps your answers.";
+const UNSAVED: &str =
+    "Your answers cannot be saved, because storage is full or blocked. Keep this page open until you have handed in.";
 
 /// An exam that has not begun.
 #[derive(Clone)]
@@ -128,12 +130,16 @@ fn begin_button(setup: &ExamSetup) -> Html {
 
 fn rules(setup: &ExamSetup) -> Html {
     let config = &setup.config;
-    let clock = if config.minutes.is_some() { TIMED } else { UNTIMED };
+    let closing = match config.minutes {
+        _ if !setup.attempt.can_save => UNSAVED,
+        Some(_) => TIMED,
+        None => UNTIMED,
+    };
     let has_own_numbers = config.has_own_numbers && setup.questions().is_some_and(|questions| questions.varies);
 
     html! {
         <ul class="prose">
-            <li>{ dynamic_text(clock) }</li>
+            <li>{ dynamic_text(closing) }</li>
             <li hidden={!has_own_numbers}>
                 { "Your calculations and problems have numbers of their own, so other students’ answers will differ." }
             </li>

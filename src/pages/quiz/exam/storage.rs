@@ -28,6 +28,8 @@ pub struct AttemptHandle {
     pub mismatched: Option<(Attempt, Mismatch)>,
     /// False if saving failed, in which case the attempt is lost when the page closes.
     pub is_persisted: bool,
+    /// False if storage was full or blocked when the page opened.
+    pub can_save: bool,
     exam_id: String,
     state: UseReducerHandle<AttemptState>,
 }
@@ -158,6 +160,10 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
     let dispatcher = state.dispatcher();
     use_storage_refresh(move || dispatcher.dispatch(Box::new(|state| state.tab.refresh(&LocalStorage))));
 
+    let can_save = use_state_eq(|| true);
+    let set_can_save = can_save.setter();
+    use_effect_with((), move |()| set_can_save.set(AttemptTab::can_save(&LocalStorage)));
+
     let query = config.to_query();
     let attempt = state.tab.for_link(&query).filter(|attempt| Some(attempt.id()) != state.set_aside);
 
@@ -176,7 +182,7 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
     use_timer(sitting.as_deref(), state.dispatcher());
 
     let is_persisted = !state.tab.is_unsaved;
-    AttemptHandle { sitting, mismatched, is_persisted, exam_id: exam_id(&query), state }
+    AttemptHandle { sitting, mismatched, is_persisted, can_save: *can_save, exam_id: exam_id(&query), state }
 }
 
 /// Saves a link's version with the attempt once, when the link is opened. Its corrections and its extra time then hold

@@ -16,6 +16,7 @@ pub mod session;
 mod tab;
 mod url;
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -96,6 +97,8 @@ pub struct PageState<C> {
     bookmark: (usize, Option<Option<usize>>),
     /// The number of steps from the start whose questions are behind the student.
     pub n_passed: usize,
+    /// The indices of the steps that have been opened. A link resumes a story, so the steps before its own count too.
+    opened_steps: BTreeSet<usize>,
     /// Whether the open goal was reached before the student's latest edits.
     pub was_goal_reached: bool,
     pub is_presented: bool,
@@ -222,6 +225,11 @@ impl<C: Config> PageState<C> {
             && questions.any(|question| is_scene_of(self.scene(), question))
     }
 
+    /// Returns whether the student has reached the summary, and has opened every step.
+    pub fn is_story_finished(&self) -> bool {
+        *self.mode() == Mode::Summary && self.opened_steps.len() == self.exercises().story.len()
+    }
+
     /// Returns the state after `action`.
     pub fn reduce(&self, action: Action<C>) -> PageState<C> {
         let mut next = self.clone();
@@ -271,6 +279,7 @@ impl<C: Config> PageState<C> {
         let Mode::Story { index, step, phase } = *self.mode() else { return };
         let answer = if let Phase::Answered(choice) = phase { Some(choice) } else { None };
         self.bookmark = (index, answer);
+        self.opened_steps.insert(index);
 
         // Changing a question's scene does not answer it.
         let is_unanswered = step.is_question() && matches!(phase, Phase::Open | Phase::TakenOver);

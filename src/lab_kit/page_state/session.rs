@@ -308,7 +308,7 @@ fn use_saved_progress<C: Config>(lab: &'static str, state: &PageState<C>) {
         Mode::Story { index, .. } => {
             Some((Kind::Step, own.map_or(lab, |own| &own.step_ids[*index]), (index + 1).to_string()))
         }
-        Mode::Summary => Some((Kind::Story, own.map_or(lab, |own| &own.id), String::new())),
+        _ if state.is_story_finished() => Some((Kind::Story, own.map_or(lab, |own| &own.id), String::new())),
         _ => None,
     };
     use_effect_with(place, |place| {

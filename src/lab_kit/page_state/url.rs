@@ -153,6 +153,7 @@ impl<C: Config> PageState<C> {
         PageState {
             bookmark: (bookmark, None),
             n_passed: bookmark + usize::from(screen.mode.is_story() && !screen.mode.is_asking()),
+            opened_steps: (0..bookmark + usize::from(matches!(screen.mode, Mode::Story { .. }))).collect(),
             was_goal_reached: false,
             history: History::new(screen),
             parked_play: None,
@@ -227,6 +228,7 @@ impl<C: Config> PageState<C> {
             _ => self.enter(Screen { scene, mode }),
         }
 
+        self.opened_steps.extend(opened.opened_steps);
         self.play_start = opened.play_start;
         self.offers_story = opened.offers_story;
         self.is_presented = opened.is_presented;

@@ -216,6 +216,11 @@ function story(page) {
     summary: region.locator(".learned"),
     goTo: (step) => steps.nth(step - 1).click(),
     goToSummary: () => numbers.getByRole("button", { name: "What you learned" }).click(),
+    /** Opens every step and then the summary, which finishes the story. */
+    async openEveryStep() {
+      await expect(steps.first()).toBeVisible();
+      for (const number of await numbers.getByRole("button").all()) await number.click();
+    },
     /** Clicks these buttons of the story in turn. */
     async follow(...names) {
       for (const name of names) await button(name).click();

@@ -40,7 +40,7 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
   await open(overview, "course/");
   await page.bringToFront();
   const lab = await openLab(page, "availability");
-  await lab.story.goToSummary();
+  await lab.story.openEveryStep();
   await lab.challenges.selectGoal(0);
   await lab.challenges.showSolution();
   await expect(lab.challenges.reached).toBeVisible();

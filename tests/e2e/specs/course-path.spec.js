@@ -45,7 +45,7 @@ test("a finished story reads Story done, and Continue opens the unread lesson", 
 
 test("a core story leads through five cards to the next core lab", async ({ page }) => {
   const lab = await openLab(page, "quorum");
-  await lab.story.goToSummary();
+  await lab.story.openEveryStep();
   await follow(page, page.getByRole("link", { name: "Try five cards" }), /cards\/quorums\/\?round=quorum$/);
   const { button } = cardPage(page);
   for (const nth of [1, 2, 3, 4, 5]) {

@@ -38,6 +38,23 @@ fn changing_the_scene_of_a_question_does_not_unlock_the_later_steps() {
 }
 
 #[test]
+fn a_story_is_finished_only_if_no_step_was_skipped() {
+    let n_steps = content::exercises(quorum::Spec::LAB).story.len();
+    let first = open_copy::<quorum::Spec>(0);
+    let skipped = press(&first, Move::OpenStep(n_steps));
+    assert!(!skipped.is_story_finished());
+
+    let last = press(&first, Move::OpenStep(n_steps - 1));
+    assert!(!press(&last, Move::OpenStep(n_steps)).is_story_finished());
+
+    let played = (1..=n_steps).fold(first, |state, index| press(&state, Move::OpenStep(index)));
+    assert!(played.is_story_finished());
+
+    let resumed = open_copy::<quorum::Spec>(n_steps - 1);
+    assert!(press(&resumed, Move::OpenStep(n_steps)).is_story_finished());
+}
+
+#[test]
 fn making_the_next_steps_scene_does_not_leave_a_goal_unjudged() {
     let story = &content::exercises(commit::Spec::LAB).story;
     let index = story.iter().position(|step| step.is_goal()).expect("the story has a goal");

@@ -9,6 +9,11 @@ use super::attempts::{Attempts, Imported};
 use super::identity::exam_id;
 use crate::study::progress::storage::{EXAM, LoadReport, Storage};
 
+/// Written and removed at once, to learn whether storage has room.
+const PROBE_KEY: &str = "faultline.probe";
+/// The size of a typical attempt.
+const PROBE_BYTES: usize = 4_000;
+
 /// The attempts, as one tab knows them.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct AttemptTab {
@@ -25,6 +30,11 @@ impl AttemptTab {
         let mut tab = AttemptTab::default();
         tab.refresh(storage);
         tab
+    }
+
+    /// Returns whether storage would accept a new attempt.
+    pub fn can_save(storage: &dyn Storage) -> bool {
+        storage.write(PROBE_KEY, &" ".repeat(PROBE_BYTES)).and_then(|()| storage.remove(PROBE_KEY)).is_ok()
     }
 
     /// Returns the attempt that the link with this query opens.
@@ -204,6 +214,16 @@ mod tests {
     }
 
     #[test]
+    fn full_storage_is_known_before_an_attempt_begins() {
+        let disk = FakeStorage::default();
+        assert!(AttemptTab::can_save(&disk.view()));
+        assert_eq!(disk.dump(), "");
+
+        disk.bytes_max.replace(Some(100));
+        assert!(!AttemptTab::can_save(&disk.view()));
+    }
+
+    #[test]
     fn two_tabs_that_both_begin_share_one_attempt() {
         let disk = FakeStorage::default();
         begin(&mut AttemptTab::default(), &disk, WEEK_1, 1);
@@ -263,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn attempts_that_were_begun_on_two_devices_join_unless_they_conflict_or_one_is_timed_or_handed_in() {
+    fn one_students_attempts_on_two_devices_join_unless_they_conflict_or_one_is_timed_or_handed_in() {
         let timed = WEEK_1.replace("none", "20");
         let calculations = "seed=7&minutes=none&topics=reliability&numbers=own&questions=problem-mission";
         for (query, submitted_at, outcome, expected) in [
@@ -278,10 +298,28 @@ mod tests {
             begin(&mut phone, &phone_disk, query, 2);
             answer(&mut phone, &phone_disk, query, 1);
             change(&mut phone, &phone_disk, query, |attempt| attempt.submitted_at = submitted_at);
+            change(&mut laptop, &laptop_disk, query, |attempt| attempt.set_name("Ana"));
+            change(&mut phone, &phone_disk, query, |attempt| attempt.set_name("Ana"));
 
             assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].outcome, outcome);
             assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].n_answers, 0);
             assert_eq!(stored(&laptop_disk), expected);
+        }
+    }
+
+    #[test]
+    fn attempts_that_may_be_those_of_two_students_stay_apart() {
+        for (own_name, other_name) in [("", ""), ("Ana", ""), ("", "Ben"), ("Ana", "Ben")] {
+            let [(mut own, own_disk), (mut other, other_disk)] = Default::default();
+            begin(&mut own, &own_disk, WEEK_1, 1);
+            answer(&mut own, &own_disk, WEEK_1, 0);
+            change(&mut own, &own_disk, WEEK_1, |attempt| attempt.set_name(own_name));
+            begin(&mut other, &other_disk, WEEK_1, 2);
+            answer(&mut other, &other_disk, WEEK_1, 1);
+            change(&mut other, &other_disk, WEEK_1, |attempt| attempt.set_name(other_name));
+
+            own.import(&own_disk.view(), &other.attempts);
+            assert_eq!(stored(&own_disk), [(1, 1), (2, 1)]);
         }
     }
 }

@@ -47,9 +47,12 @@ pub fn numeric(answer: &str, unit: &str, tolerance: &str) -> Result<Numeric, Str
     answer::parse(answer, unit).map_err(|error| format!("the answer is no number of that unit: {error}"))?;
     let tolerance = match (tolerance, unit) {
         ("", Unit::Count) | ("exact", Unit::Count | Unit::Duration | Unit::Ms) => Tolerance::Absolute(0),
+        ("exact", _) => Tolerance::Relative(0),
         ("", _) => Tolerance::Relative(DEFAULT_TOLERANCE_PPM),
         (text, _) => parse_tolerance(text, unit).ok_or_else(|| {
-            format!("a tolerance is `1%`, `exact`, or as much in the unit itself, not `{}`", truncate(text))
+            let is_proportion = matches!(unit, Unit::Percent | Unit::Share);
+            let forms = if is_proportion { "`1%` or `exact`" } else { "`1%`, `exact`, or as much in the unit itself" };
+            format!("a tolerance is {forms}, not `{}`", truncate(text))
         })?,
     };
     let draw = vec![Draw { name: "value".to_owned(), values: vec![answer.to_owned()] }];
@@ -82,6 +85,8 @@ mod tests {
             ("7", "count", "", Tolerance::Absolute(0)),
             ("7", "count", "1", Tolerance::Absolute(1_000_000)),
             ("12 ms", "ms", "exact", Tolerance::Absolute(0)),
+            ("99.9 %", "percent", "exact", Tolerance::Relative(0)),
+            ("0.5", "share", "exact", Tolerance::Relative(0)),
         ] {
             let numeric = numeric(answer, unit, tolerance).unwrap_or_else(|error| panic!("{answer}: {error}"));
             assert_eq!(numeric.tolerance, expect, "{answer}");
@@ -94,7 +99,7 @@ mod tests {
             ("7", "furlongs", "", "a number has a unit, one of duration, percent, count, share, ms, not `furlongs`"),
             ("many", "count", "", "the answer is no number of that unit: "),
             ("7", "count", "some", "a tolerance is `1%`, `exact`, or as much in the unit itself, not `some`"),
-            ("0.5", "share", "0.1", "a tolerance is "),
+            ("0.5", "share", "0.1", "a tolerance is `1%` or `exact`, not `0.1`"),
         ] {
             let message = numeric(answer, unit, tolerance).expect_err("the input is invalid");
             assert!(message.starts_with(error), "{message}");

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::own_course::opened_file::OpenedFile;
-use super::own_work::{edit_location, file_button, icon_button, now, save_as_draft, with_note};
+use super::own_work::{edit_location, file_button, now, removal_button, save_as_draft, with_note};
 use crate::content::{self, rows};
 use crate::platform::navigation::{Link, Location, Site, use_site};
 use crate::platform::route::Route;
@@ -137,7 +137,7 @@ impl StoryList {
             <li key={draft.id.clone()}>
                 <Link to={route} {query}>{ title.clone() }</Link>
                 <small>{ format!("{} · {}", lab.title, pluralise(story.steps.len(), "step")) }</small>
-                { icon_button(icon::BIN, format!("Delete: {title}"), Some(on_delete)) }
+                { removal_button(icon::BIN, format!("Delete: {title}"), Some(on_delete)) }
             </li>
         })
     }

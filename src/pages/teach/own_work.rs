@@ -91,6 +91,19 @@ pub fn icon_button(path: &'static str, name: String, on_press: Option<Callback<M
     }
 }
 
+/// Renders an [`icon_button`] that removes an item. It ignores the second half of a double click, which would remove
+/// the item that has taken its place.
+pub fn removal_button(path: &'static str, name: String, on_remove: Option<Callback<MouseEvent>>) -> Html {
+    let on_press = on_remove.map(|on_remove| {
+        Callback::from(move |event: MouseEvent| {
+            if event.detail() < 2 {
+                on_remove.emit(event);
+            }
+        })
+    });
+    icon_button(path, name, on_press)
+}
+
 /// Returns the settings that a goal in `scene` can lock, with their labels.
 pub fn lockable(lab: &str, scene: &str) -> Vec<EmbedOption> {
     let settings = labs::embed_options(lab).map_or(&[][..], |options| options.lockable);

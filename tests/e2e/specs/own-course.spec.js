@@ -62,7 +62,8 @@ test("a quiz link covers the course so far, and leaves a lecturer's own course a
   const quiz = await openHandout(page, "Quiz");
   await quiz.getByRole("combobox", { name: "Up to and including" }).selectOption("reliability");
   const link = await linkOf(page, "Quiz", "Quiz link");
-  await page.getByRole("button", { name: "Remove: Reliability and availability" }).click();
+  await page.getByRole("button", { name: "Remove: Reliability and availability" }).dblclick({ delay: 100 });
+  await expect(titles(page), "a double click removes one item").toHaveCount(3);
   await open(page, link);
   await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Reliability and availability");
   await open(page, "teachers/course/");

@@ -7,7 +7,7 @@ use super::row::{own_detail, row};
 use super::state::CourseHandle;
 use crate::content::{Topic, rows};
 use crate::pages::common::thumbnail::thumbnail;
-use crate::pages::teach::own_work::{edit_location, icon_button};
+use crate::pages::teach::own_work::{edit_location, icon_button, removal_button};
 use crate::platform::browser;
 use crate::platform::navigation::{Link, Location};
 use crate::platform::route::Route;
@@ -46,7 +46,7 @@ fn item(course: &CourseHandle, found: &[Result<Entry, String>], index: usize, de
             { content }
             { icon_button(icon::UP, format!("Move up: {title}"), on_up) }
             { icon_button(icon::DOWN, format!("Move down: {title}"), on_down) }
-            { icon_button(icon::CROSS, format!("Remove: {title}"), Some(on_remove)) }
+            { removal_button(icon::CROSS, format!("Remove: {title}"), Some(on_remove)) }
         </li>
     }
 }

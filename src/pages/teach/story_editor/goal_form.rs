@@ -10,7 +10,7 @@ use crate::content::{Answer, Requirement, strip_terms};
 use crate::lab_kit::goals::{Condition, Judge};
 use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::labs::EmbedOption;
-use crate::pages::teach::own_work::{icon_button, lockable};
+use crate::pages::teach::own_work::{lockable, removal_button};
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{Limit, add_limit, scene};
 use crate::study::practice::answer::authored::{self, Amount};
@@ -194,7 +194,7 @@ fn condition_row(
         <li key={name.clone()}>
             <span>{ dynamic_text(text.clone()) }</span>
             { for is_number(value).then(|| number_field(editor, judge, change.clone(), name, value)) }
-            { icon_button(icon::CROSS, format!("Remove the condition: {text}"), can_remove.then_some(on_remove)) }
+            { removal_button(icon::CROSS, format!("Remove the condition: {text}"), can_remove.then_some(on_remove)) }
         </li>
     }
 }

@@ -10,7 +10,7 @@ use super::happened::start_of;
 use super::new_step::{plays, wait_for_run};
 use super::question_form;
 use super::state::{Editor, Place};
-use crate::pages::teach::own_work::icon_button;
+use crate::pages::teach::own_work::{icon_button, removal_button};
 use crate::study::own::story_file::StoryStep;
 use crate::study::own::story_step::{self, BUTTON_MAX, StepKind, kind, rearrange, scene, set_run, starts_new_run};
 use crate::ui::icon;
@@ -31,7 +31,7 @@ pub fn tools(editor: &Editor, index: usize) -> Html {
             <span aria-hidden="true">{ "Move" }</span>
             { icon_button(icon::LEFT, "Move earlier".to_owned(), on_earlier) }
             { icon_button(icon::RIGHT, "Move later".to_owned(), on_later) }
-            { icon_button(icon::BIN, "Delete this step".to_owned(), Some(on_delete)) }
+            { removal_button(icon::BIN, "Delete this step".to_owned(), Some(on_delete)) }
         </div>
     }
 }

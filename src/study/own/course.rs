@@ -227,4 +227,12 @@ impl Document for Course {
         // Not while parsing, because that homework's seed may come from the id.
         self.upgrade();
     }
+
+    fn note_undo(&mut self, undone: &Course, now: u64) {
+        for homework in self.handouts.homeworks.iter_mut().filter(|it| !it.id.is_empty()) {
+            if let Some(before) = undone.handouts.homeworks.iter().find(|it| it.id == homework.id) {
+                homework.note_revision(before, now);
+            }
+        }
+    }
 }

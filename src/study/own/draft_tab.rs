@@ -19,6 +19,9 @@ pub trait Document: Clone + PartialEq {
     /// Gives ids to the document and those of its parts that have none. The document itself takes `id`.
     fn identify(&mut self, id: &str);
 
+    /// Dates what an undo has changed, when this version takes the place of `undone`.
+    fn note_undo(&mut self, _undone: &Self, _now: u64) {}
+
     /// Parses a text, and then calls [`Self::identify`].
     ///
     /// # Errors
@@ -128,7 +131,8 @@ impl<T: Document> DraftTab<T> {
     }
 
     pub fn undo(&mut self, storage: &dyn Storage, now: u64) {
-        if let Some(before) = self.past.pop() {
+        if let Some(mut before) = self.past.pop() {
+            before.note_undo(&self.value, now);
             self.value = before;
             self.field = String::new();
             self.save(storage, now);

@@ -50,6 +50,9 @@ impl Homework {
         let new = self.config();
         if old.chosen != new.chosen || old.seed != new.seed {
             self.edit(|config| config.revised_at = now.max(old.revised_at + 1));
+        } else if new.revised_at < old.revised_at {
+            // Undoing another change brings back an earlier date with it.
+            self.edit(|config| config.revised_at = old.revised_at);
         }
     }
 

@@ -362,6 +362,29 @@ fn a_link_that_has_lost_its_deck_is_still_the_newer_one() {
 }
 
 #[test]
+fn a_link_is_the_newer_one_after_an_undo() {
+    let lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let storage = lecturer.disk.view();
+    let mut tab = lecturer.course();
+    tab.change(&storage, 5, "", |course| course.title = "Renamed".to_owned());
+    tab.change(&storage, 10, "", |course| {
+        let homework = &mut course.handouts.homeworks[0];
+        let before = homework.clone();
+        homework.edit(|config| config.chosen.reverse());
+        homework.note_revision(&before, 10);
+    });
+    let disk = FakeStorage::default();
+    ExamPage::open(&lecturer.link(0, 1)).sit(&disk, 15);
+
+    for now in [20, 30] {
+        tab.undo(&storage, now);
+        assert_eq!(lecturer.homeworks()[0].config().revised_at, 20);
+        assert_eq!(ExamPage::open(&lecturer.link(0, 1)).mismatch(&disk), None);
+    }
+}
+
+#[test]
 fn extra_time_continues_an_attempt_whose_time_has_run_out() {
     let link = |minutes| format!("seed=7&n=3&minutes={minutes}&topics=cap&title=Week+1&homework=a");
     let disk = FakeStorage::default();

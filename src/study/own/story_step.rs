@@ -114,7 +114,7 @@ pub fn sentence(step: &StoryStep) -> &str {
 /// Creates a step of this kind. It takes the texts of `former`, and what a question lacks from `proposal`.
 /// A goal starts with `limit`.
 pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit: Option<&Limit>) -> StoryStep {
-    let sentence = format!("{} {}", sentence(former), former.then).trim().to_owned();
+    let sentence = explanation(former);
     let mut step = StoryStep {
         id: former.id.clone(),
         former_number: former.former_number,
@@ -146,6 +146,41 @@ pub fn with_kind(former: &StoryStep, kind: StepKind, proposal: &Proposal, limit:
         step.outcomes = proposed_outcomes(proposal);
     }
     step
+}
+
+/// Returns all that a step says about its run.
+fn explanation(step: &StoryStep) -> String {
+    format!("{} {}", sentence(step), step.then).trim().to_owned()
+}
+
+/// Gives a step that has just changed its kind what the author wrote in its `earlier` versions, of which the latest is
+/// last. A goal has texts of its own, and the other kinds share their explanation.
+pub fn restore_texts(step: &mut StoryStep, earlier: &[StoryStep]) {
+    let new_kind = kind(step);
+    if let Some(same) = earlier.iter().rfind(|it| kind(it) == new_kind) {
+        step.outcomes.clone_from(&same.outcomes);
+        step.number.clone_from(&same.number);
+        if new_kind == StepKind::Goal {
+            *step = StoryStep { next: step.next.clone(), proposed: step.proposed.clone(), ..same.clone() };
+        }
+    }
+    if new_kind == StepKind::Goal {
+        return;
+    }
+
+    if let Some(explained) = earlier.iter().rfind(|it| kind(it) != StepKind::Goal) {
+        // The run, and with it the proposed sentence, may have been replaced since.
+        let is_proposed = explanation(explained) == explained.proposed;
+        let text = if is_proposed { step.proposed.clone() } else { explanation(explained) };
+        let field = if new_kind.is_question() { &mut step.common.then } else { &mut step.say };
+        *field = text;
+    }
+
+    if new_kind.is_question()
+        && let Some(question) = earlier.iter().rfind(|it| kind(it).is_question() && !it.ask.is_empty())
+    {
+        step.ask.clone_from(&question.ask);
+    }
 }
 
 fn proposed_outcomes(proposal: &Proposal) -> Vec<StepOutcome> {
@@ -299,6 +334,30 @@ mod tests {
             assert_eq!(step.scenario.as_deref() == Some("live=5ms"), next.is_question());
             assert_eq!(problem(&step), None);
         }
+    }
+
+    #[test]
+    fn a_look_at_other_kinds_loses_no_text() {
+        let proposal = Proposal { question: "What?".into(), choices: &["Old", "New"], correct: 1, number: "2".into() };
+        let limit = Limit::Count("stale_reads".into(), 1);
+        let mut earlier = Vec::new();
+        let mut switch = |former: &StoryStep, next| {
+            earlier.push(former.clone());
+            let mut step = with_kind(former, next, &proposal, Some(&limit));
+            restore_texts(&mut step, &earlier);
+            step
+        };
+
+        let mut choices = switch(&said("Ben gets 2.", ""), StepKind::Choices);
+        choices.ask = "What does Ben get?".to_owned();
+        choices.outcomes[0].choice = "An error".to_owned();
+        let number = switch(&choices, StepKind::Number);
+        let mut goal = switch(&number, StepKind::Goal);
+        goal.say = "Make Ben read an old value.".to_owned();
+        goal.hint = "Look at C.".to_owned();
+
+        assert_eq!(switch(&goal, StepKind::Choices), choices);
+        assert_eq!(switch(&choices, StepKind::Goal), goal);
     }
 
     #[test]

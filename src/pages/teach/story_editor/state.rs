@@ -29,6 +29,8 @@ pub enum Place {
 pub struct EditorState {
     tab: DraftTab<Story>,
     view: EditorViewState,
+    /// Steps as they were before each change of their kind, oldest first.
+    set_aside: Vec<StoryStep>,
 }
 
 /// The part of the state that is not saved.
@@ -48,7 +50,7 @@ impl EditorState {
         let place = Place::New { index: tab.value.steps.len(), has_origin: false };
         let view =
             EditorViewState { place, is_before_answer: true, n_cues: u32::from(!has_scene), message: String::new() };
-        EditorState { tab, view }
+        EditorState { tab, view, set_aside: Vec::new() }
     }
 
     /// Returns to a place that exists, after the steps have changed underneath.
@@ -84,7 +86,7 @@ impl PartialEq for Editor {
 
 impl Editor {
     pub fn new(state: Rc<RefCell<EditorState>>, redraw: UseForceUpdateHandle) -> Editor {
-        let EditorState { tab, view } = &*state.borrow();
+        let EditorState { tab, view, .. } = &*state.borrow();
         let id = tab.id.clone();
         let story = Rc::new(tab.value.clone());
         let can_undo = tab.can_undo();
@@ -129,6 +131,13 @@ impl Editor {
     pub fn change_step(&self, change: impl FnOnce(&mut StoryStep)) {
         let index = self.step().map_or(usize::MAX, |(index, _)| index);
         self.change(|story| story.steps.get_mut(index).map_or((), change));
+    }
+
+    /// Remembers a step whose kind is about to change. Returns all its remembered versions, oldest first.
+    pub fn set_aside(&self, step: &StoryStep) -> Vec<StoryStep> {
+        let mut state = self.state.borrow_mut();
+        state.set_aside.push(step.clone());
+        state.set_aside.iter().filter(|it| it.id == step.id).cloned().collect()
     }
 
     /// Opens a place, and shows its picture.

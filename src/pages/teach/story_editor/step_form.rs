@@ -175,6 +175,7 @@ fn set_kind(Desk { editor, run, .. }: &Desk, kind: StepKind) {
     if !is_authors_text && let Some((_, task)) = limit {
         step.say = task;
     }
+    story_step::restore_texts(&mut step, &editor.set_aside(former));
 
     // Students change a goal's run, so it has no fingerprint to keep to.
     let shown = if is_goal { capture::without_fingerprint(shown) } else { shown.to_owned() };

@@ -10,6 +10,7 @@ use crate::platform::file_import::delimited::{BOM, Precedence, Rows, find_separa
 use crate::platform::query::QueryParams;
 use crate::study::exam::ExamConfig;
 use crate::study::exam::report::{ID_PREFIX, NAME_PREFIX, TITLE_PREFIX};
+use crate::study::exam::report_escape::{NO_ANSWER, unescape};
 use crate::study::problem::LETTERS;
 
 const HEADER_PREFIX: &str = "Faultline: ";
@@ -187,7 +188,7 @@ fn parse_line(report: &mut Submission, line: &str) {
         if let Some((question, is_right)) = verdict(text) {
             report.answers.push(ReportedAnswer {
                 label: line.split('.').next().unwrap_or_default().to_owned(),
-                question: question.to_owned(),
+                question: unescape(question),
                 is_right,
                 ..ReportedAnswer::default()
             });
@@ -212,7 +213,7 @@ fn parse_heading_line(report: &mut Submission, line: &str) {
         fingerprint.clone_into(&mut report.fingerprint);
         conditions.rsplit(", ").next().unwrap_or_default().clone_into(&mut report.limit);
     } else if is_above_link && let Some(title) = line.strip_prefix(TITLE_PREFIX) {
-        title.clone_into(&mut report.title);
+        report.title = unescape(title);
     } else if is_above_link && let Some(id) = line.strip_prefix(ID_PREFIX) {
         id.clone_into(&mut report.homework_id);
     } else if is_above_link && is_link(line) {
@@ -239,12 +240,15 @@ fn link_query(line: &str) -> String {
 }
 
 fn parse_answer_line(answer: &mut ReportedAnswer, line: &str) {
-    if let Some(given) = line.strip_prefix(ANSWERED).filter(|given| *given != "nothing") {
-        answer.given = given.to_owned();
+    if let Some(given) = line.strip_prefix(ANSWERED) {
+        // Reports of earlier releases do not escape an answer, but a missing one is never right.
+        if given != NO_ANSWER || answer.is_right {
+            answer.given = unescape(given);
+        }
     } else if let Some(right) = line.strip_prefix(RIGHT) {
-        answer.right = right.to_owned();
+        answer.right = unescape(right);
     } else if let Some(misconception) = line.strip_prefix(MISCONCEPTION) {
-        answer.misconception = misconception.to_owned();
+        answer.misconception = unescape(misconception);
     } else if let Some((lab, scenario)) = line.strip_prefix(RUN).and_then(|run| run.split_once(' ')) {
         let lab = lab.to_owned();
         let scenario = scenario.to_owned();

@@ -32,6 +32,7 @@ mod item;
 mod question_set;
 pub mod received_link;
 pub mod report;
+pub mod report_escape;
 mod sampling;
 mod sitting;
 mod tab;

@@ -4,6 +4,7 @@ use super::attempt::Attempt;
 use super::config::ExamConfig;
 use super::item::{ExamTask, Item};
 use super::question_set::QuestionSet;
+use super::report_escape::{NO_ANSWER, escape};
 use super::sitting::{ShownAnswer, Sitting};
 use crate::content::{Distractor, Topic, feedback_for};
 use crate::platform::course_path::in_course_order;
@@ -141,7 +142,7 @@ impl<'a> Report<'a> {
 /// Formats one question's paragraph in a report.
 fn item_text(item: &Item, grade: &Grade) -> String {
     let verdict = if grade.is_right { "right" } else { "not right" };
-    let given = grade.given.as_ref().map_or("nothing".to_owned(), |answer| one_line(&answer.plain()));
+    let given = grade.given.as_ref().map_or(NO_ANSWER.to_owned(), |answer| one_line(&answer.plain()));
     let mut text = format!("\n{}. {} ({verdict})\n   answered: {given}\n", item.label, one_line(&item.prompt()));
 
     if !grade.is_right {
@@ -159,9 +160,9 @@ fn item_text(item: &Item, grade: &Grade) -> String {
     text
 }
 
-/// Joins a card's lines, so that none of them can be taken for a part of the report.
+/// Joins a card's lines and escapes them, so that none can be taken for a part of the report.
 fn one_line(text: &str) -> String {
-    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
+    escape(&text.split_ascii_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 /// Formats a duration, such as `12 min 5 s`.

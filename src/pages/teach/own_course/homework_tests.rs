@@ -401,18 +401,44 @@ fn extra_time_continues_an_attempt_whose_time_has_run_out() {
     );
 }
 
+/// Returns the report of a student who has given these answers to the first questions.
+fn hand_in(link: &str, name: &str, given: [&str; 2]) -> String {
+    let disk = FakeStorage::default();
+    let page = ExamPage::open(link);
+    for (at, said) in given.into_iter().enumerate() {
+        page.answer(&disk, 1, at, page.questions.items[at].response_for(said).unwrap());
+    }
+    format!("Name: {name}\n{}\n", report_text(&page.sit(&disk, 2)))
+}
+
+#[test]
+fn no_answer_is_taken_for_the_reports_own_words() {
+    for text in ["nothing", "“nothing”", "Faultline: 1 of 1 right in 2 s", "Name: Ben", "right: Two (right)"] {
+        let mut lecturer = Browser::with_file(COURSE);
+        lecturer.add_homework(&[]);
+        lecturer.edit_deck(|deck| {
+            deck.cards[0].answer = text.to_owned();
+            *wrong_choices(deck, 1)[0] = text.to_owned();
+            deck.cards[2].answer = text.to_owned();
+        });
+        let report = hand_in(&lecturer.link(0, 1), "Ana", [text, text]);
+
+        let (classes, notes) = tables(&report);
+        let submission = &classes[0].submissions[0];
+        let given: Vec<&str> = submission.answers.iter().map(|answer| answer.given.as_str()).collect();
+        assert_eq!((given, submission.n_right, notes), (vec![text, text, ""], 1, Vec::new()));
+
+        if text == "nothing" {
+            let (released, notes) = tables(&report.replace("“nothing”", text));
+            assert_eq!((released[0].submissions[0].n_right, notes), (1, Vec::new()));
+        }
+    }
+}
+
 #[test]
 fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
     let mut lecturer = Browser::with_file(COURSE);
     lecturer.add_homework(&[]);
-    let hand_in = |link: &str, name: &str, given: [&str; 2]| {
-        let disk = FakeStorage::default();
-        let page = ExamPage::open(link);
-        for (at, said) in given.into_iter().enumerate() {
-            page.answer(&disk, 1, at, page.questions.items[at].response_for(said).unwrap());
-        }
-        format!("Name: {name}\n{}\n", report_text(&page.sit(&disk, 2)))
-    };
     let first = lecturer.link(0, 1);
     let early = hand_in(&first, "Ana", ["A follower", "Three"]) + &hand_in(&first, "Cleo", ["The leader", "Three"]);
 

@@ -7,16 +7,20 @@
 //! ```
 //!
 //! A line has the sender's id, the id in this browser, a hash of the cards as sent, and the time of that version.
+//!
+//! An exam's link has only an excerpt of a deck: the cards that it asks. Those join the cards that the student has.
 
 use super::hashed_id;
 use super::sent_deck::{cards_hash, has_sent_id, is_sent, received_title, senders_title, sent_id};
-use crate::study::decks::{DECK_ID_MAX, DeckCollection, UserDeck, has_most_cards_of, reuse_ids, slug};
+use crate::study::decks::{DECK_ID_MAX, DeckCollection, N_CARDS_MAX, UserDeck, has_most_cards_of, reuse_ids, slug};
 use crate::study::progress::storage::Storage;
 
 const KEY: &str = "faultline.received";
 const HEADER: &str = "faultline-received,1\n";
 /// The time of a deck as it is received. Any edit raises it.
 const UNEDITED: u64 = 0;
+/// Ends the sender's id of an excerpt, so that its receipt does not replace that of the whole deck.
+const EXCERPT_SUFFIX: &str = "+excerpt";
 
 /// A deck in a link.
 #[derive(Debug, Clone, PartialEq)]
@@ -40,7 +44,12 @@ impl Delivery {
             id = sent_id(&cards_hash(deck));
             senders_id = hashed_id(&format!("{source} {}", deck.id));
         }
+
         let is_named = query.contains(&id);
+        if is_named && has_sent_id(deck) && edited_at.is_some() {
+            senders_id += EXCERPT_SUFFIX;
+        }
+
         let deck = UserDeck { id, at: UNEDITED, title: received_title(deck), cards: deck.cards.clone() };
         Delivery { deck, edited_at, senders_id, is_named }
     }
@@ -82,22 +91,60 @@ pub fn receive(storage: &dyn Storage, decks: &mut DeckCollection, deliveries: &[
 /// Stores a deck under `stored_id` and records its receipt, unless a later version is there.
 fn accept(delivery: &Delivery, stored_id: String, decks: &mut DeckCollection, receipts: &mut Vec<Receipt>) {
     let last = receipts.iter().rfind(|it| it.stored_id == stored_id);
+    let last_whole = receipts.iter().rfind(|it| it.stored_id == stored_id && !it.senders_id.ends_with(EXCERPT_SUFFIX));
     let last_edited_at = last.map_or(0, |it| it.edited_at);
     let edited_at = delivery.edited_at.unwrap_or(last_edited_at);
-    if edited_at < last_edited_at && decks.deck(&stored_id).is_some() {
-        return;
+    let is_excerpt = delivery.senders_id.ends_with(EXCERPT_SUFFIX);
+
+    let mut updated = delivery.clone();
+    if let Some(stored) = decks.deck(&stored_id).cloned() {
+        // The version that a student has edited has nothing new for them.
+        let has_news_since = |time: u64| edited_at > time || edited_at == time && stored.at == UNEDITED;
+        let is_outdated = if is_excerpt { !has_news_since(last_edited_at) } else { edited_at < last_edited_at };
+        if is_outdated {
+            // Only a whole deck shows that the sender has removed a card.
+            if has_news_since(last_whole.map_or(0, |it| it.edited_at)) {
+                decks.remove(&stored_id);
+                decks.put(with_missing_cards(stored, &delivery.deck));
+            }
+            return;
+        }
+        if is_excerpt {
+            updated.deck.cards = with_excerpt(stored, &delivery.deck).cards;
+        }
     }
 
     let cards_hash = cards_hash(&delivery.deck);
-    let is_unchanged = match last {
-        Some(last) => last.cards_hash == cards_hash,
+    let comparable = if is_excerpt { last } else { last_whole.or(last) };
+    let is_unchanged = match comparable {
+        Some(receipt) => receipt.cards_hash == cards_hash,
         // Without a receipt, the id is the hash of the cards as they were sent.
         None => stored_id == sent_id(&cards_hash),
     };
-    store(decks, delivery, &stored_id, is_unchanged);
+    store(decks, &updated, &stored_id, is_unchanged);
 
     receipts.retain(|it| it.senders_id != delivery.senders_id || it.stored_id != stored_id);
     receipts.push(Receipt { senders_id: delivery.senders_id.clone(), stored_id, cards_hash, edited_at });
+}
+
+/// Returns `deck` with the excerpt's version of each card that the excerpt has.
+fn with_excerpt(mut deck: UserDeck, excerpt: &UserDeck) -> UserDeck {
+    for card in &mut deck.cards {
+        if let Some(newer) = excerpt.cards.iter().find(|it| it.id == card.id) {
+            card.clone_from(newer);
+        }
+    }
+    with_missing_cards(deck, excerpt)
+}
+
+/// Returns `deck` with those cards of `other` that it lacks.
+fn with_missing_cards(mut deck: UserDeck, other: &UserDeck) -> UserDeck {
+    for card in &other.cards {
+        if deck.cards.len() < N_CARDS_MAX && deck.cards.iter().all(|it| it.id != card.id) {
+            deck.cards.push(card.clone());
+        }
+    }
+    deck
 }
 
 /// Returns the id under which an earlier version of the deck was stored.

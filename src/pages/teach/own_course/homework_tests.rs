@@ -16,6 +16,7 @@ use crate::study::exam::{
 use crate::study::own::course::{Course, Item};
 use crate::study::own::homework::Homework;
 use crate::study::own::pack::{self, unpack};
+use crate::study::own::received_decks::{Delivery, receive};
 use crate::study::own::{edit_time, sent_deck};
 use crate::study::progress::fault_tests::FakeStorage;
 use crate::study::question::Response;
@@ -467,6 +468,35 @@ fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
     // A student who hands in the correction too counts once.
     let (classes, notes) = tables(&(early + &late.replace("Name: Ben", "Name: Cleo")));
     assert_eq!((scores(&classes[0]), notes.len()), (vec![2, 2], 1));
+}
+
+#[test]
+fn a_link_has_only_the_cards_that_it_asks_and_takes_none_from_a_student() {
+    let lecturer = Browser::with_file(COURSE);
+    let excerpt = |nth: usize| {
+        lecturer.add_homework(&[]);
+        lecturer.edit(|course| {
+            course.handouts.homeworks[nth].edit(|config| config.chosen = vec![config.chosen[nth].clone()]);
+        });
+        let link = lecturer.link(nth, 10);
+        assert_eq!(ExamPage::open(&link).item_ids().len(), 1);
+
+        let packed = attachment::value(&link, attachment::DECK).unwrap();
+        let Ok(pack::Source::Text(file)) = unpack(packed, attachment::DECK) else { panic!("{packed}") };
+        Delivery::new(&sent_deck::parse(&file).unwrap(), "", &link, Some(10))
+    };
+    let [first, second] = [0, 1].map(excerpt);
+    let mut course = lecturer.contents().sent(sent_deck::Channel::Link);
+    let whole = Delivery::new(course.decks_mut().next().unwrap(), "", "", Some(5));
+
+    for (deliveries, expected) in [([&first, &second, &whole], [1, 2, 3]), ([&whole, &first, &second], [3, 3, 3])] {
+        let mut student = Browser::default();
+        let n_cards = deliveries.map(|delivery| {
+            receive(&student.disk.view(), &mut student.decks, std::slice::from_ref(delivery));
+            student.decks.decks().iter().map(|deck| deck.cards.len()).sum::<usize>()
+        });
+        assert_eq!(n_cards, expected);
+    }
 }
 
 #[test]

@@ -28,17 +28,22 @@ pub fn quiz_query(course_query: &str, n_items: usize, date: &str) -> String {
     format!("{}&{course_query}", query::write(&pairs[..if date.is_empty() { 1 } else { 2 }]))
 }
 
-/// Returns the query of an exam that asks these questions, with their decks attached. It lists them, so that students
-/// get what the lecturer has seen, whatever is added to the site or to a deck later.
+/// Returns the query of an exam that asks these questions, with those of its decks' cards attached and no others.
+/// It lists them, so that students get what the lecturer has seen, whatever is added to the site or to a deck later.
 pub fn exam_query(contents: &Contents, config: &ExamConfig, questions: &[Askable], edited_at: u64) -> String {
     let is_asked = |entry: &Entry| entry.topic_id().is_some_and(|id| questions.iter().any(|it| it.topic().id == id));
     let mut asked = contents.sent(Channel::Link);
     let pairs = contents.entries.iter().zip(asked.entries);
     asked.entries = pairs.filter(|(own, _)| is_asked(own)).map(|(_, sent)| sent).collect();
 
+    let chosen = contents.ids_in_links(questions);
+    for deck in asked.decks_mut() {
+        let topic = deck.topic_id();
+        deck.cards.retain(|card| chosen.contains(&format!("{topic}--{}", card.id)));
+    }
+
     let entries: Vec<&Entry> = asked.distinct().collect();
     let topics: Vec<String> = entries.iter().filter_map(|entry| entry.topic_id()).collect();
-    let chosen = contents.ids_in_links(questions);
     let config = ExamConfig { n: chosen.len() as u8, kinds: QuestionFilter::All, chosen, ..config.clone() };
 
     let mut query = config.to_query_about(&topics);

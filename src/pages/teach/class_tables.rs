@@ -1,5 +1,7 @@
 //! Marks the reports on the page Class results, and shows a table for each exam.
 
+use std::collections::BTreeSet;
+
 use yew::prelude::*;
 
 use super::share::file_stem;
@@ -7,7 +9,9 @@ use crate::content::{TextBundle, Topic};
 use crate::pages::quiz::exam::problem_code::{pose, use_problem_code};
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
-use crate::study::class_results::{ClassResults, Column, Correction, Inbox, Marker, Mistake, ReportedAnswer, Source};
+use crate::study::class_results::{
+    ClassResults, Column, Correction, Inbox, Marker, Mistake, ReportedAnswer, Rewording, Source,
+};
 use crate::study::decks::{DeckCollection, UserDeck, use_decks};
 use crate::study::own::course::Course;
 use crate::study::own::draft_tab::Document;
@@ -18,7 +22,7 @@ use crate::study::progress::storage::LocalStorage;
 use crate::ui::evidence_link::run_link;
 use crate::ui::format::join_words;
 use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{button, hint, paragraph, status};
+use crate::ui::widgets::{button, checkbox, hint, paragraph, status};
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct ClassTablesProps {
@@ -34,12 +38,14 @@ fn ClassTables(ClassTablesProps { sources }: &ClassTablesProps) -> Html {
     let inbox = use_memo(sources.clone(), |sources| Inbox::read(sources));
     let loading = use_questions(&inbox);
     let marker = use_mut_ref(|| Marker::new(pose));
+    let confirmed = use_state(BTreeSet::<Rewording>::new);
     let decks = use_decks();
     use_memo(decks.collection, |decks| marker.borrow_mut().set_own_decks(&decks_of_courses(decks)));
     if let Some(loading) = loading {
         return loading;
     }
 
+    marker.borrow_mut().confirmed = (*confirmed).clone();
     let (classes, notes) = inbox.results(&mut marker.borrow_mut());
     html! {
         <div>
@@ -47,7 +53,7 @@ fn ClassTables(ClassTablesProps { sources }: &ClassTablesProps) -> Html {
             <ul class="notes" hidden={notes.is_empty()}>
                 { for notes.iter().map(|note| html! { <li>{ note.clone() }</li> }) }
             </ul>
-            { for classes.iter().map(class_view) }
+            { for classes.iter().map(|class| class_view(class, &confirmed)) }
         </div>
     }
 }
@@ -108,7 +114,7 @@ fn classes_sentence(classes: &[ClassResults]) -> String {
     }
 }
 
-fn class_view(class: &ClassResults) -> Html {
+fn class_view(class: &ClassResults, confirmed: &UseStateHandle<BTreeSet<Rewording>>) -> Html {
     let csv = class.csv();
     let file = format!("{}-results.csv", file_stem(&class.title()));
     let on_save = Callback::from(move |_: MouseEvent| {
@@ -121,6 +127,7 @@ fn class_view(class: &ClassResults) -> Html {
             <h2 dir="auto">{ class.title() }</h2>
             { hint(format!("Code: {}", class.code())) }
             { for summary(class).into_iter().map(paragraph) }
+            <div>{ for class.rewordings().into_iter().map(|rewording| rewording_view(rewording, confirmed)) }</div>
             <h3>{ "By student" }</h3>
             { student_table(class) }
             <p>{ button("Save as a table (CSV)", on_save) }</p>
@@ -128,6 +135,35 @@ fn class_view(class: &ClassResults) -> Html {
             <h3>{ "By question" }</h3>
             { question_table(class) }
         </section>
+    }
+}
+
+/// Asks whether a card with a new wording and a new right answer still asks the same.
+fn rewording_view(rewording: Rewording, confirmed: &UseStateHandle<BTreeSet<Rewording>>) -> Html {
+    let Rewording { asked, latest, .. } = &rewording;
+    let question = format!(
+        "“{asked}” has become “{latest}”, and has another right answer. Is it the same question? If not, earlier \
+         answers keep their marks."
+    );
+    let label = format!("Mark the answers to “{asked}” by the new right answer");
+    let is_confirmed = confirmed.contains(&rewording);
+
+    let confirmed = confirmed.clone();
+    let on_change = move |is_same: bool| {
+        let mut all = (*confirmed).clone();
+        if is_same {
+            all.insert(rewording.clone());
+        } else {
+            all.remove(&rewording);
+        }
+        confirmed.set(all);
+    };
+
+    html! {
+        <div>
+            <p>{ question }</p>
+            <p>{ checkbox("same-question", label, is_confirmed, on_change) }</p>
+        </div>
     }
 }
 

@@ -2,14 +2,15 @@
 //!
 //! A question counts as found only if its words are those in the report. That also tells which numbers the student had.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::key::{Key, Mark, key_of, without_spaces};
 use super::link_decks::{DeckVersion, LinkDecks};
-use super::submission::{Correction, ReportedAnswer, Submission};
-use crate::content::{self, Card, CardKind, Numeric};
+use super::submission::{Correction, ReportedAnswer, Rewording, Submission};
+use crate::content::{self, Card, CardKind, Numeric, plain};
 use crate::platform::attachment;
+use crate::study::decks::matching::has_same_wording;
 use crate::study::decks::{PREFIX as DECK_PREFIX, UserDeck};
 use crate::study::exam::{Askable, ExamConfig, PoseProblem};
 use crate::study::problem::{LETTERS, NUMBER_MAX, Problem, ProblemKind};
@@ -21,6 +22,8 @@ const SEEDS_MAX: u64 = 30_000;
 
 /// Finds the questions of reports, and keeps them for the rest of the class.
 pub struct Marker {
+    /// The rewordings that ask the same question, as the lecturer has confirmed.
+    pub confirmed: BTreeSet<Rewording>,
     pose: PoseProblem,
     decks: LinkDecks,
     /// By the card's id.
@@ -50,7 +53,13 @@ impl Submission {
 
 impl Marker {
     pub fn new(pose: PoseProblem) -> Marker {
-        Marker { pose, decks: LinkDecks::default(), calculations: BTreeMap::new(), problems: BTreeMap::new() }
+        Marker {
+            confirmed: BTreeSet::new(),
+            pose,
+            decks: LinkDecks::default(),
+            calculations: BTreeMap::new(),
+            problems: BTreeMap::new(),
+        }
     }
 
     /// Sets the lecturer's own decks, under the ids that they have in links. They may have corrections that no report has.
@@ -117,17 +126,26 @@ impl Marker {
         let asked = deck.card(&answer.question_id)?;
         let latest = self.decks.later_card(&answer.question_id, deck.edited_at)?;
         let seed = 0;
-        if Key::of_card(asked, seed).right_answer() == Key::of_card(latest, seed).right_answer() {
+        let key = Key::of_card(latest, seed);
+        if Key::of_card(asked, seed).right_answer() == key.right_answer() {
             return None;
         }
 
-        // "Is it safe?" may have become "Is it unsafe?", which is another question, and gets a column of its own.
-        let Some(key) = key_of(latest, seed, answer) else {
-            answer.question_id.clear();
-            return None;
-        };
+        let rewording =
+            Rewording { card_id: asked.id.clone(), asked: plain(&asked.prompt), latest: plain(&latest.prompt) };
+        if !has_same_wording(&rewording.asked, &rewording.latest) {
+            let is_confirmed = self.confirmed.contains(&rewording);
+            answer.rewording = Some(rewording);
+            if !is_confirmed {
+                // Another question gets a column of its own.
+                answer.question_id.clear();
+                return None;
+            }
+        }
+
         if !answer.given.is_empty() && !matches!(key, Key::Calculation(_)) && !key.is_readable(&answer.given) {
-            return Some(Correction::NotApplied);
+            let Some(choice) = respelt_choice(latest, &answer.given) else { return Some(Correction::NotApplied) };
+            answer.given = choice;
         }
 
         let is_last = false;
@@ -167,6 +185,18 @@ impl Marker {
         let asked = without_spaces(&problem.parts.get(index)?.question);
         without_spaces(&answer.question).ends_with(&asked).then_some(Key::Part(problem, index))
     }
+}
+
+/// Returns the only choice of a card that is the `given` one with a typo corrected.
+fn respelt_choice(card: &Card, given: &str) -> Option<String> {
+    if card.kind != CardKind::Choice {
+        return None;
+    }
+
+    let wrong = card.distractors.iter().map(|distractor| plain(&distractor.text));
+    let mut similar = wrong.chain([plain(&card.answer)]).filter(|choice| has_same_wording(given, choice));
+    let first = similar.next()?;
+    similar.next().is_none().then_some(first)
 }
 
 fn n_seeds_to_try(numeric: &Numeric) -> u64 {

@@ -20,7 +20,7 @@ mod tests;
 pub use self::marking::Marker;
 use self::names::{drop_superseded, name_in_file_name, number_namesakes, number_unnamed};
 use self::reader::{read_reports, with_author};
-pub use self::submission::{Correction, ReportedAnswer, Submission};
+pub use self::submission::{Correction, ReportedAnswer, Rewording, Submission};
 pub use self::table::{ClassResults, Column, Mistake};
 use crate::platform::file_import::mail::MailText;
 use crate::platform::file_import::{DecodeError, plain_text};

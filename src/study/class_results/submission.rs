@@ -49,6 +49,17 @@ pub struct ReportedAnswer {
     pub run: Option<Evidence>,
     /// What has become of the answer, if the lecturer has since given its card another right answer.
     pub(super) correction: Option<Correction>,
+    /// The change to the card's question, if that leaves in doubt whether the new right answer applies.
+    pub(super) rewording: Option<Rewording>,
+}
+
+/// Two wordings of one card's question. "Is it safe?" may have become "Is it unsafe?", so only the lecturer can tell
+/// whether they ask the same.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Rewording {
+    pub card_id: String,
+    pub asked: String,
+    pub latest: String,
 }
 
 /// The effect of a card's new right answer on an answer that was given before it.

@@ -1,8 +1,9 @@
 //! The table of one exam: its students, its questions and its common mistakes.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
-use super::submission::{Correction, ReportedAnswer, Submission};
+use super::submission::{Correction, ReportedAnswer, Rewording, Submission};
 use crate::platform::file_import::delimited::write_spreadsheet;
 
 /// A mistake counts as common if at least one in this many students made it.
@@ -97,6 +98,12 @@ impl ClassResults {
     pub fn labels_with(&self, correction: Correction) -> Vec<String> {
         let columns = self.columns.iter().filter(|column| column.asked().any(|it| it.correction == Some(correction)));
         columns.map(|column| column.label.clone()).collect()
+    }
+
+    /// Returns the reworded questions that also have a new right answer.
+    pub fn rewordings(&self) -> BTreeSet<Rewording> {
+        let answers = self.submissions.iter().flat_map(|submission| &submission.answers);
+        answers.filter_map(|answer| answer.rewording.clone()).collect()
     }
 
     /// Returns the mean number of correct answers per student, in tenths.

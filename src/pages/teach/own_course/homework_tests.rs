@@ -465,9 +465,32 @@ fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
     marker.set_own_decks(&own_decks);
     assert_eq!(scores(&Inbox::read(&[Source::from_text("", early.clone())]).results(&mut marker).0[0]), [2, 1]);
 
+    // Only the lecturer can tell whether the reworded card asks the same.
+    marker.confirmed = classes[0].rewordings();
+    assert_eq!(marker.confirmed.len(), 1);
+    assert_eq!(scores(&Inbox::read(&[Source::from_text("", early.clone())]).results(&mut marker).0[0]), [1, 0]);
+
     // A student who hands in the correction too counts once.
     let (classes, notes) = tables(&(early + &late.replace("Name: Ben", "Name: Cleo")));
     assert_eq!((scores(&classes[0]), notes.len()), (vec![2, 2], 1));
+}
+
+#[test]
+fn a_corrected_key_outlasts_the_correction_of_typos() {
+    let mut lecturer = Browser::with_file(&COURSE.replace("replica", "replca").replace("follower", "folower"));
+    lecturer.add_homework(&[]);
+    let early = hand_in(&lecturer.link(0, 1), "Ana", ["A folower", "Three"]);
+
+    lecturer.edit_deck(|deck| {
+        correct_key(deck, 0);
+        deck.cards[0].prompt = "Which replica takes writes?".to_owned();
+        deck.cards[0].answer = "A follower".to_owned();
+    });
+    let late = hand_in(&lecturer.link(0, 2), "Ben", ["A follower", "Three"]);
+
+    let (classes, notes) = tables(&(early + &late));
+    let n_right: Vec<usize> = classes[0].columns.iter().map(|column| column.n_right()).collect();
+    assert_eq!((n_right, classes[0].rewordings().len(), notes), (vec![2, 2, 0], 0, Vec::new()));
 }
 
 #[test]

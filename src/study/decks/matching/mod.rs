@@ -11,6 +11,7 @@ mod wording;
 
 use std::collections::BTreeSet;
 
+pub use self::wording::has_same_wording;
 use super::card_draft::{CardDraft, DraftKind, generated_id};
 use super::{N_CARDS_MAX, UserDeck, answer_position};
 

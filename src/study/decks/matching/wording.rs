@@ -177,6 +177,11 @@ fn is_punctuation(chars: &[char], index: usize) -> bool {
     }
 }
 
+/// Returns whether two texts differ only in typos, case, punctuation and words that change no meaning.
+pub fn has_same_wording(before: &str, after: &str) -> bool {
+    are_same_but_for_typos(&words(before), &words(after))
+}
+
 fn are_same_but_for_typos(before: &[Word], after: &[Word]) -> bool {
     let is_same = |(one, other): (&Word, &Word)| one.text == other.text || is_typo(&one.text, &other.text);
     before.len() == after.len() && before.iter().zip(after).all(is_same)

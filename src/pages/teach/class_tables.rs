@@ -184,8 +184,18 @@ fn summary(class: &ClassResults) -> Vec<String> {
     let names: Vec<String> = unchecked.map(|submission| submission.name.clone()).collect();
     if !names.is_empty() {
         sentences.push(format!(
-            "Some answers of {} could not be marked again, because the report’s link is damaged or a question differs \
-             from this site’s. Those count as the report says.",
+            "Some answers of {} could not be marked again, because a question differs from this site’s. Those count as \
+             the report says.",
+            join_words(&names, "and")
+        ));
+    }
+
+    let unmarked = class.submissions.iter().filter(|submission| submission.answers.iter().any(|it| it.is_unmarked));
+    let names: Vec<String> = unmarked.map(|submission| submission.name.clone()).collect();
+    if !names.is_empty() {
+        sentences.push(format!(
+            "Some answers of {} are not marked, because the report’s link is damaged. Ask for the report as a file, or \
+             add another student’s report.",
             join_words(&names, "and")
         ));
     }
@@ -234,6 +244,7 @@ fn limit_note(limit: &str) -> String {
 fn mark(answer: Option<&ReportedAnswer>) -> Html {
     let (class, mark) = match answer {
         None => ("soft", "not asked"),
+        Some(answer) if answer.is_unmarked => ("soft", "not marked"),
         Some(answer) if answer.is_right => ("right", "✓ right"),
         Some(answer) if answer.given.is_empty() => ("", "– none"),
         Some(_) => ("wrong", "✗ wrong"),

@@ -32,11 +32,14 @@ pub fn whole(mut submission: Submission, notes: &mut Vec<String>) -> Option<Subm
 pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<String>) -> Submission {
     marker.identify(&mut submission);
     let marks = marker.mark(&submission);
+    let has_whole_link = marker.has_whole_link(&submission);
 
     let mut corrected = Vec::new();
     for (answer, mark) in submission.answers.iter_mut().zip(marks) {
         let is_right = mark.as_ref().map_or_else(|| is_credible(answer), |mark| mark.is_right);
-        if is_right != answer.is_right {
+        // A card that was found without the link may have been corrected since the report.
+        let may_be_later_card = !has_whole_link && mark.is_some();
+        if is_right != answer.is_right && !may_be_later_card {
             corrected.push(answer.label.clone());
         }
         answer.is_right = is_right;
@@ -44,7 +47,8 @@ pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<S
         match mark {
             Some(Mark { is_right: false, right_answer }) => answer.right = right_answer,
             Some(_) => {}
-            None => submission.has_unchecked_marks |= is_right,
+            None if has_whole_link => submission.has_unchecked_marks |= is_right,
+            None => answer.is_unmarked = is_right,
         }
     }
 
@@ -53,6 +57,9 @@ pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<S
     notes.extend(disagreement(&submission, n_claimed, &corrected));
 
     // Only now, because the report was true to its own version.
+    for answer in &mut submission.answers {
+        answer.is_right &= !answer.is_unmarked;
+    }
     marker.apply_corrections(&mut submission);
     submission.n_right = count_right(&submission);
     submission

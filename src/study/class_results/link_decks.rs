@@ -63,6 +63,13 @@ impl LinkDecks {
         decks
     }
 
+    /// Returns the cards of all versions, the latest version first.
+    pub fn all_cards(&self) -> Vec<&'static Card> {
+        let mut decks: Vec<&DeckVersion> = self.in_reports.iter().chain(&self.own).collect();
+        decks.sort_by_key(|deck| std::cmp::Reverse(deck.edited_at));
+        decks.into_iter().flat_map(|deck| deck.cards).collect()
+    }
+
     /// Returns the latest version of a card, if that is later than `since`.
     pub fn later_card(&self, id: &str, since: u64) -> Option<&'static Card> {
         let later = self.in_reports.iter().chain(&self.own).filter(|deck| deck.edited_at > since);

@@ -10,6 +10,7 @@ use super::link_decks::{DeckVersion, LinkDecks};
 use super::submission::{Correction, ReportedAnswer, Rewording, Submission};
 use crate::content::{self, Card, CardKind, Numeric, plain};
 use crate::platform::attachment;
+use crate::platform::query::QueryParams;
 use crate::study::decks::matching::has_same_wording;
 use crate::study::decks::{PREFIX as DECK_PREFIX, UserDeck};
 use crate::study::exam::{Askable, ExamConfig, PoseProblem};
@@ -19,6 +20,8 @@ use crate::study::problem::{LETTERS, NUMBER_MAX, Problem, ProblemKind};
 const SEEDS_PER_COMBINATION: u64 = 12;
 /// The most seeds that are tried for one calculation, so that an edited question cannot stall the page.
 const SEEDS_MAX: u64 = 30_000;
+/// Starts the topic's id of a deck that travels in its link.
+const SENT_DECK_PREFIX: &str = "own-sent-";
 
 /// Finds the questions of reports, and keeps them for the rest of the class.
 pub struct Marker {
@@ -72,6 +75,33 @@ impl Marker {
         self.decks.set_links(submissions.iter().map(|submission| submission.link.as_str()).collect());
     }
 
+    /// Returns whether a report's link still names all its questions, and holds its decks.
+    pub(super) fn has_whole_link(&mut self, submission: &Submission) -> bool {
+        let Some(config) = submission.config() else { return false };
+        let n_questions = submission.answers.last().map_or(0, |answer| answer.number_and_part().0);
+        let lacks_questions = !config.chosen.is_empty() && config.chosen.len() < n_questions;
+        let lacks_title = !submission.title.is_empty() && !config.is_homework();
+
+        let [query, _] = attachment::split(&submission.link);
+        let topics = QueryParams::parse(&query).take_text("topics").unwrap_or_default();
+        let lacks_decks = self.decks.in_link(&submission.link).len() < topics.matches(SENT_DECK_PREFIX).count();
+        !lacks_questions && !lacks_title && !lacks_decks
+    }
+
+    /// Replaces a damaged link with that of another report in the `class` that has the same questions.
+    pub(super) fn repair_link(&mut self, submission: &mut Submission, class: &[Submission]) {
+        if submission.fingerprint.is_empty() || self.has_whole_link(submission) {
+            return;
+        }
+
+        let is_alike =
+            |other: &Submission| other.fingerprint == submission.fingerprint && other.title == submission.title;
+        let whole = class.iter().find(|other| is_alike(other) && self.has_whole_link(other));
+        if let Some(whole) = whole {
+            submission.link.clone_from(&whole.link);
+        }
+    }
+
     /// Dates a report's version. Gives each answer the id of its question, if the link has as many as the report.
     pub(super) fn identify(&mut self, submission: &mut Submission) {
         let Some(config) = submission.config() else { return };
@@ -98,6 +128,7 @@ impl Marker {
         let topics = submission.config().map(|config| config.topics).unwrap_or_default();
         let on_site = Askable::in_topics(&topics);
         let in_link = self.decks.in_link(&submission.link);
+        let elsewhere = if self.has_whole_link(submission) { Vec::new() } else { self.decks.all_cards() };
 
         let mut marks = Vec::new();
         for (at, answer) in submission.answers.iter().enumerate() {
@@ -106,6 +137,7 @@ impl Marker {
                 Some(Askable::Card(_, card)) => self.find_card(card, answer),
                 None => in_link.iter().find_map(|deck| key_of(deck.card(&answer.question_id)?, 0, answer)),
             };
+            let key = key.or_else(|| find_by_wording(&elsewhere, answer));
             let is_last = at + 1 == submission.answers.len();
             marks.push(key.map(|key| key.mark(answer, is_last)));
         }
@@ -151,6 +183,7 @@ impl Marker {
         let is_last = false;
         let Mark { is_right, right_answer } = key.mark(answer, is_last);
         answer.is_right = is_right;
+        answer.is_unmarked = false;
         answer.right = right_answer;
         answer.misconception.clear();
         Some(Correction::Applied)
@@ -185,6 +218,17 @@ impl Marker {
         let asked = without_spaces(&problem.parts.get(index)?.question);
         without_spaces(&answer.question).ends_with(&asked).then_some(Key::Part(problem, index))
     }
+}
+
+/// Finds an answer's question among versions of `cards`, unless different cards have its words.
+fn find_by_wording(cards: &[&'static Card], answer: &ReportedAnswer) -> Option<Key> {
+    let seed = 0;
+    let mut found = cards.iter().copied().filter(|card| key_of(card, seed, answer).is_some());
+    let first = found.next()?;
+    if found.any(|other| other.id != first.id) {
+        return None;
+    }
+    Some(Key::of_card(first, seed)).filter(|key| key.is_readable(&answer.given))
 }
 
 /// Returns the only choice of a card that is the `given` one with a typo corrected.

@@ -118,7 +118,9 @@ impl Inbox {
         let mut notes = self.notes.clone();
         let mut exams: Vec<Vec<Submission>> = Vec::new();
         for submission in &self.submissions {
-            let submission = checks::marked(submission.clone(), marker, &mut notes);
+            let mut submission = submission.clone();
+            marker.repair_link(&mut submission, &self.submissions);
+            let submission = checks::marked(submission, marker, &mut notes);
             match exams.iter_mut().find(|exam| exam.iter().any(|other| other.is_of_same_exam(&submission))) {
                 Some(exam) if exam.contains(&submission) => {
                     notes.push(format!("{} appears twice, and counts once.", submission.subject()));

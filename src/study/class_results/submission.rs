@@ -27,7 +27,7 @@ pub struct Submission {
     /// The titles of the topics that the exam asked about.
     pub(super) topics: Vec<String>,
     pub answers: Vec<ReportedAnswer>,
-    /// Whether a mark rests on the report's word alone.
+    /// Whether a mark rests on the report's word alone, because the site's question has changed since.
     pub has_unchecked_marks: bool,
 }
 
@@ -40,6 +40,8 @@ pub struct ReportedAnswer {
     pub(super) question_id: String,
     pub question: String,
     pub is_right: bool,
+    /// Whether the report calls it right, but its link is too damaged to check that. It then earns no mark.
+    pub is_unmarked: bool,
     /// The student's answer, or empty.
     pub given: String,
     pub right: String,

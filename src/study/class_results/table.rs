@@ -156,6 +156,7 @@ fn versions(submissions: &[Submission]) -> Vec<Vec<usize>> {
 fn csv_mark(answer: Option<&ReportedAnswer>) -> &'static str {
     match answer {
         None => "not asked",
+        Some(answer) if answer.is_unmarked => "not marked",
         Some(answer) if answer.is_right => "1",
         Some(answer) if answer.given.is_empty() => "",
         Some(_) => "0",
@@ -195,7 +196,8 @@ impl Column {
     /// Returns the wrong answers that a fifth of the class share. If there is none, or if the numbers differ so that
     /// answers cannot be compared, returns the question itself if half of the class missed it.
     fn mistakes(&self, at: usize) -> Vec<Mistake> {
-        let wrong: Vec<&ReportedAnswer> = self.asked().filter(|answer| !answer.is_right).collect();
+        let wrong: Vec<&ReportedAnswer> =
+            self.asked().filter(|answer| !answer.is_right && !answer.is_unmarked).collect();
         let example = wrong.iter().find(|answer| !answer.given.is_empty());
 
         let mut found: Vec<Mistake> = Vec::new();

@@ -20,8 +20,8 @@ fn report(name: &str, given: [Option<usize>; 2]) -> String {
     ];
     let n_right = given.iter().filter(|given| **given == Some(0)).count();
     let mut text = if name.is_empty() { String::new() } else { format!("Name: {name}\n") };
-    text +=
-        &format!("Faultline: {n_right} of 2 right in 3 min\nExam abc, seed 7, 2 questions, 5 min\nhttps://e.org/\n\n");
+    text += &format!("Faultline: {n_right} of 2 right in 3 min\nExam abc, seed 7, 2 questions, 5 min\n");
+    text += "https://e.org/?seed=7&n=2&topics=cap\n\n";
     for (at, (given, (question, choices, misconceptions))) in given.iter().zip(QUESTIONS).enumerate() {
         let verdict = if *given == Some(0) { "right" } else { "not right" };
         text += &format!("\n{}. {question} ({verdict})\n", at + 1);
@@ -309,12 +309,16 @@ fn every_question_is_marked_again_whatever_its_report_claims() {
 }
 
 #[test]
-fn a_report_without_its_link_counts_as_it_says_and_is_listed_as_unchecked() {
+fn a_report_without_its_link_is_marked_from_another_report_or_not_at_all() {
     let whole = handed_in(WEEK_3, "Ana", 2);
     let cut: String = handed_in(WEEK_3, "Ben", 2).split_inclusive('\n').filter(|it| !it.starts_with("http")).collect();
     let (classes, _) = read_one(&(whole + &cut));
     let rows: Vec<_> = classes[0].submissions.iter().map(|it| (it.n_right, it.has_unchecked_marks)).collect();
-    assert_eq!((rows, classes[0].n_versions), (vec![(2, false), (2, true)], 1));
+    assert_eq!((rows, classes[0].n_versions), (vec![(2, false), (2, false)], 1));
+
+    let (classes, notes) = read_one(&cut);
+    assert_eq!(notes, Vec::<String>::new());
+    assert!(classes[0].csv().ends_with("Ben,0,5,0 s,not marked,not marked,,,\r\n"));
 }
 
 #[test]

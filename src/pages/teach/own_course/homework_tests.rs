@@ -494,6 +494,21 @@ fn a_corrected_key_outlasts_the_correction_of_typos() {
 }
 
 #[test]
+fn a_report_whose_link_has_lost_its_deck_is_marked_from_the_course() {
+    let lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let report = hand_in(&lecturer.link(0, 1), "Ana", ["The leader", "Three"]);
+    let edited = report.replace("#deck=", "#lost=").replace("answered: Three", "answered: Two");
+    assert_eq!(tables(&edited).0[0].submissions[0].n_right, 0);
+
+    let mut marker = Marker::new(pose);
+    let mut course = lecturer.contents().sent(sent_deck::Channel::Link);
+    marker.set_own_decks(&course.decks_mut().map(|it| it.clone()).collect::<Vec<_>>());
+    let (classes, _) = Inbox::read(&[Source::from_text("", edited)]).results(&mut marker);
+    assert_eq!(classes[0].submissions[0].n_right, 1);
+}
+
+#[test]
 fn a_link_has_only_the_cards_that_it_asks_and_takes_none_from_a_student() {
     let lecturer = Browser::with_file(COURSE);
     let excerpt = |nth: usize| {

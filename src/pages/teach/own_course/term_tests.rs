@@ -3,6 +3,7 @@
 //!
 //! Beside each device, the test notes what the student has answered, in words. After every event, each
 //! homework must show those answers, and no others. At the end, so must each of its earlier versions.
+//! The class's tables must then mark those answers by the deck's latest right answers.
 //! `tests/e2e/unit/` does the same for the state of a package.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,12 +11,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::homework_tests::{COURSE, ExamPage, correct_key, report_text, tables, wrong_choices};
+use super::homework_tests::{COURSE, ExamPage, correct_key, report_text, wrong_choices};
 use super::tests::Browser;
 use crate::study::backup;
-use crate::study::exam::test_support::right_response;
+use crate::study::class_results::{Inbox, Marker, Source};
+use crate::study::decks::UserDeck;
+use crate::study::exam::test_support::{pose, right_response};
 use crate::study::exam::{Attempt, AttemptTab, Change, ExamConfig, Item, Report, Sitting, exam_id};
 use crate::study::own::course;
+use crate::study::own::sent_deck::Channel;
 use crate::study::progress::fault_tests::FakeStorage;
 use crate::study::question::Response;
 
@@ -23,6 +27,11 @@ use crate::study::question::Response;
 const QUESTIONS: [&str; 3] = ["number-parallel", "problem-mission", "number-availability-of-repair"];
 const N_HOMEWORKS_MAX: usize = 3;
 const NAME: &str = "Ana";
+/// A wrong choice for each of the deck's cards that looks like a report's own words. A correction can make it right.
+const LOOKALIKES: [&str; 3] = ["nothing", "Faultline: 1 of 1 right in 2 s", "Name: Ben"];
+/// A word in each card's question, as it is first misspelt and as it is corrected.
+const TYPOS: [(&str, &str); 3] = [("replca", "replica"), ("majorty", "majority"), ("leese", "lease")];
+const REWORDING: &str = "Now: ";
 
 #[derive(Debug, Clone, Copy)]
 enum Event {
@@ -31,6 +40,7 @@ enum Event {
     Reorder,
     ToggleOwnNumbers,
     RewordCard,
+    CorrectTypo,
     CorrectKey,
     ReplaceChoice,
     AddTopic,
@@ -67,8 +77,8 @@ struct Term {
     links: Vec<String>,
     package: Vec<String>,
     devices: [Device; 2],
-    /// The last report on each homework with its score, by the homework's title.
-    reports: BTreeMap<String, (String, usize)>,
+    /// The last result of each homework with its report, by the homework's title.
+    reports: BTreeMap<String, (String, Sitting)>,
     /// When the lecturer last changed the course.
     edited_at: u64,
     now: u64,
@@ -80,7 +90,13 @@ fn digits(item: &Item) -> String {
 
 impl Term {
     fn new() -> Term {
-        let lecturer = Browser::with_file(COURSE);
+        let mut lecturer = Browser::with_file(COURSE);
+        lecturer.edit_deck(|deck| {
+            for (card, (lookalike, (typo, word))) in LOOKALIKES.into_iter().zip(TYPOS).enumerate() {
+                *wrong_choices(deck, card)[0] = lookalike.to_owned();
+                deck.cards[card].prompt = deck.cards[card].prompt.replace(word, typo);
+            }
+        });
         lecturer.add_homework(&QUESTIONS[..2]);
         let links = vec![lecturer.link(0, 0)];
         let package = lecturer.package_scores();
@@ -127,7 +143,11 @@ impl Term {
             }),
             Event::Reorder => edit_config(&|config| config.chosen.rotate_left(1)),
             Event::ToggleOwnNumbers => edit_config(&|config| config.has_own_numbers ^= true),
-            Event::RewordCard => lecturer.edit_deck(|deck| deck.cards[card].prompt.insert_str(0, "Now: ")),
+            Event::RewordCard => lecturer.edit_deck(|deck| deck.cards[card].prompt.insert_str(0, REWORDING)),
+            Event::CorrectTypo => lecturer.edit_deck(|deck| {
+                let (typo, word) = TYPOS[card];
+                deck.cards[card].prompt = deck.cards[card].prompt.replace(typo, word);
+            }),
             Event::CorrectKey => lecturer.edit_deck(|deck| correct_key(deck, card)),
             Event::ReplaceChoice => lecturer.edit_deck(|deck| wrong_choices(deck, card)[0].push('!')),
             Event::AddTopic => {
@@ -200,8 +220,8 @@ impl Term {
         device.named.insert(exam_id(link));
 
         let result = page.sit(&device.disk, self.now);
-        let (score, _) = Report::new(&result).score();
-        self.reports.insert(result.version.config.title.clone(), (report_text(&result), score));
+        let title = result.version.config.title.clone();
+        self.reports.insert(title, (report_text(&result), result));
     }
 
     fn check_devices(&self, links: &[String]) {
@@ -221,15 +241,46 @@ impl Term {
     }
 
     fn check_tables(&self) {
-        let (tables, notes) = tables(&self.reports.values().map(|(text, _)| text.as_str()).collect::<String>());
+        let mut course = self.lecturer.contents().sent(Channel::Link);
+        let deck = UserDeck { at: self.now + 1, ..course.decks_mut().next().unwrap().clone() };
+        let mut marker = Marker::new(pose);
+        marker.set_own_decks(std::slice::from_ref(&deck));
+        let reports: String = self.reports.values().map(|(text, _)| text.as_str()).collect();
+        let inbox = Inbox::read(&[Source::from_text("", reports)]);
+
+        // The lecturer is asked about no typo, and confirms each rewording.
+        let (undecided, _) = inbox.results(&mut marker);
+        marker.confirmed = undecided.iter().flat_map(|table| table.rewordings()).collect();
+        assert!(
+            marker
+                .confirmed
+                .iter()
+                .all(|it| it.latest.matches(REWORDING).count() > it.asked.matches(REWORDING).count())
+        );
+
+        let (tables, notes) = inbox.results(&mut marker);
         assert_eq!(notes, Vec::<String>::new());
 
         let rows = tables.iter().map(|table| (table.title(), table.submissions[0].n_right));
-        assert!(rows.eq(self.reports.iter().map(|(title, (_, score))| (title.clone(), *score))));
+        assert!(rows.eq(self.reports.iter().map(|(title, (_, result))| (title.clone(), score(result, &deck)))));
         assert!(
             tables.iter().flat_map(|table| &table.submissions).all(|it| it.name == NAME && !it.has_unchecked_marks)
         );
     }
+}
+
+/// Counts a result's right answers, with those to the cards of `deck` marked by that version.
+fn score(result: &Sitting, deck: &UserDeck) -> usize {
+    let mut n_right = 0;
+    for (item, grade) in Report::new(result).items() {
+        let card = deck.cards.iter().find(|card| item.id().ends_with(&format!("--{}", card.id)));
+        let is_right = match (card, &grade.given) {
+            (Some(card), Some(given)) => given.plain().trim_end_matches('!') == card.answer.trim_end_matches('!'),
+            _ => grade.is_right,
+        };
+        n_right += usize::from(is_right);
+    }
+    n_right
 }
 
 /// Asserts that the latest answer to each of a page's questions counts in some attempt, or is quoted there if that
@@ -267,7 +318,8 @@ fn check_none_is_moved(device: &Device, homework: &str, sitting: &Sitting) {
 
 fn any_event() -> impl Strategy<Value = (Event, [usize; 4])> {
     use Event::*;
-    let corrections = vec![ToggleQuestion, Reorder, ToggleOwnNumbers, RewordCard, CorrectKey, ReplaceChoice, AddTopic];
+    let corrections =
+        vec![ToggleQuestion, Reorder, ToggleOwnNumbers, RewordCard, CorrectTypo, CorrectKey, ReplaceChoice, AddTopic];
     let event = prop_oneof![
         2 => Just(SetHomework),
         4 => prop::sample::select(corrections),

@@ -20,7 +20,7 @@ mod tests;
 pub use self::marking::Marker;
 use self::names::{drop_superseded, name_in_file_name, number_namesakes, number_unnamed};
 use self::reader::{read_reports, with_author};
-pub use self::submission::{Correction, ReportedAnswer, Submission};
+pub use self::submission::{Correction, ReportedAnswer, Rewording, Submission};
 pub use self::table::{ClassResults, Column, Mistake};
 use crate::platform::file_import::mail::MailText;
 use crate::platform::file_import::{DecodeError, plain_text};
@@ -118,7 +118,9 @@ impl Inbox {
         let mut notes = self.notes.clone();
         let mut exams: Vec<Vec<Submission>> = Vec::new();
         for submission in &self.submissions {
-            let submission = checks::marked(submission.clone(), marker, &mut notes);
+            let mut submission = submission.clone();
+            marker.repair_link(&mut submission, &self.submissions);
+            let submission = checks::marked(submission, marker, &mut notes);
             match exams.iter_mut().find(|exam| exam.iter().any(|other| other.is_of_same_exam(&submission))) {
                 Some(exam) if exam.contains(&submission) => {
                     notes.push(format!("{} appears twice, and counts once.", submission.subject()));

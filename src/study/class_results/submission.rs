@@ -27,7 +27,7 @@ pub struct Submission {
     /// The titles of the topics that the exam asked about.
     pub(super) topics: Vec<String>,
     pub answers: Vec<ReportedAnswer>,
-    /// Whether a mark rests on the report's word alone.
+    /// Whether a mark rests on the report's word alone, because the site's question has changed since.
     pub has_unchecked_marks: bool,
 }
 
@@ -40,6 +40,8 @@ pub struct ReportedAnswer {
     pub(super) question_id: String,
     pub question: String,
     pub is_right: bool,
+    /// Whether the report calls it right, but its link is too damaged to check that. It then earns no mark.
+    pub is_unmarked: bool,
     /// The student's answer, or empty.
     pub given: String,
     pub right: String,
@@ -49,6 +51,17 @@ pub struct ReportedAnswer {
     pub run: Option<Evidence>,
     /// What has become of the answer, if the lecturer has since given its card another right answer.
     pub(super) correction: Option<Correction>,
+    /// The change to the card's question, if that leaves in doubt whether the new right answer applies.
+    pub(super) rewording: Option<Rewording>,
+}
+
+/// Two wordings of one card's question. "Is it safe?" may have become "Is it unsafe?", so only the lecturer can tell
+/// whether they ask the same.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Rewording {
+    pub card_id: String,
+    pub asked: String,
+    pub latest: String,
 }
 
 /// The effect of a card's new right answer on an answer that was given before it.

@@ -1,8 +1,9 @@
 //! The table of one exam: its students, its questions and its common mistakes.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
-use super::submission::{Correction, ReportedAnswer, Submission};
+use super::submission::{Correction, ReportedAnswer, Rewording, Submission};
 use crate::platform::file_import::delimited::write_spreadsheet;
 
 /// A mistake counts as common if at least one in this many students made it.
@@ -99,6 +100,12 @@ impl ClassResults {
         columns.map(|column| column.label.clone()).collect()
     }
 
+    /// Returns the reworded questions that also have a new right answer.
+    pub fn rewordings(&self) -> BTreeSet<Rewording> {
+        let answers = self.submissions.iter().flat_map(|submission| &submission.answers);
+        answers.filter_map(|answer| answer.rewording.clone()).collect()
+    }
+
     /// Returns the mean number of correct answers per student, in tenths.
     pub fn average(&self) -> usize {
         let sum: usize = self.submissions.iter().map(|submission| submission.n_right).sum();
@@ -149,6 +156,7 @@ fn versions(submissions: &[Submission]) -> Vec<Vec<usize>> {
 fn csv_mark(answer: Option<&ReportedAnswer>) -> &'static str {
     match answer {
         None => "not asked",
+        Some(answer) if answer.is_unmarked => "not marked",
         Some(answer) if answer.is_right => "1",
         Some(answer) if answer.given.is_empty() => "",
         Some(_) => "0",
@@ -188,7 +196,8 @@ impl Column {
     /// Returns the wrong answers that a fifth of the class share. If there is none, or if the numbers differ so that
     /// answers cannot be compared, returns the question itself if half of the class missed it.
     fn mistakes(&self, at: usize) -> Vec<Mistake> {
-        let wrong: Vec<&ReportedAnswer> = self.asked().filter(|answer| !answer.is_right).collect();
+        let wrong: Vec<&ReportedAnswer> =
+            self.asked().filter(|answer| !answer.is_right && !answer.is_unmarked).collect();
         let example = wrong.iter().find(|answer| !answer.given.is_empty());
 
         let mut found: Vec<Mistake> = Vec::new();

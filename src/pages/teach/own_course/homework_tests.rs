@@ -16,6 +16,7 @@ use crate::study::exam::{
 use crate::study::own::course::{Course, Item};
 use crate::study::own::homework::Homework;
 use crate::study::own::pack::{self, unpack};
+use crate::study::own::received_decks::{Delivery, receive};
 use crate::study::own::{edit_time, sent_deck};
 use crate::study::progress::fault_tests::FakeStorage;
 use crate::study::question::Response;
@@ -362,6 +363,29 @@ fn a_link_that_has_lost_its_deck_is_still_the_newer_one() {
 }
 
 #[test]
+fn a_link_is_the_newer_one_after_an_undo() {
+    let lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let storage = lecturer.disk.view();
+    let mut tab = lecturer.course();
+    tab.change(&storage, 5, "", |course| course.title = "Renamed".to_owned());
+    tab.change(&storage, 10, "", |course| {
+        let homework = &mut course.handouts.homeworks[0];
+        let before = homework.clone();
+        homework.edit(|config| config.chosen.reverse());
+        homework.note_revision(&before, 10);
+    });
+    let disk = FakeStorage::default();
+    ExamPage::open(&lecturer.link(0, 1)).sit(&disk, 15);
+
+    for now in [20, 30] {
+        tab.undo(&storage, now);
+        assert_eq!(lecturer.homeworks()[0].config().revised_at, 20);
+        assert_eq!(ExamPage::open(&lecturer.link(0, 1)).mismatch(&disk), None);
+    }
+}
+
+#[test]
 fn extra_time_continues_an_attempt_whose_time_has_run_out() {
     let link = |minutes| format!("seed=7&n=3&minutes={minutes}&topics=cap&title=Week+1&homework=a");
     let disk = FakeStorage::default();
@@ -378,18 +402,44 @@ fn extra_time_continues_an_attempt_whose_time_has_run_out() {
     );
 }
 
+/// Returns the report of a student who has given these answers to the first questions.
+fn hand_in(link: &str, name: &str, given: [&str; 2]) -> String {
+    let disk = FakeStorage::default();
+    let page = ExamPage::open(link);
+    for (at, said) in given.into_iter().enumerate() {
+        page.answer(&disk, 1, at, page.questions.items[at].response_for(said).unwrap());
+    }
+    format!("Name: {name}\n{}\n", report_text(&page.sit(&disk, 2)))
+}
+
+#[test]
+fn no_answer_is_taken_for_the_reports_own_words() {
+    for text in ["nothing", "“nothing”", "Faultline: 1 of 1 right in 2 s", "Name: Ben", "right: Two (right)"] {
+        let mut lecturer = Browser::with_file(COURSE);
+        lecturer.add_homework(&[]);
+        lecturer.edit_deck(|deck| {
+            deck.cards[0].answer = text.to_owned();
+            *wrong_choices(deck, 1)[0] = text.to_owned();
+            deck.cards[2].answer = text.to_owned();
+        });
+        let report = hand_in(&lecturer.link(0, 1), "Ana", [text, text]);
+
+        let (classes, notes) = tables(&report);
+        let submission = &classes[0].submissions[0];
+        let given: Vec<&str> = submission.answers.iter().map(|answer| answer.given.as_str()).collect();
+        assert_eq!((given, submission.n_right, notes), (vec![text, text, ""], 1, Vec::new()));
+
+        if text == "nothing" {
+            let (released, notes) = tables(&report.replace("“nothing”", text));
+            assert_eq!((released[0].submissions[0].n_right, notes), (1, Vec::new()));
+        }
+    }
+}
+
 #[test]
 fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
     let mut lecturer = Browser::with_file(COURSE);
     lecturer.add_homework(&[]);
-    let hand_in = |link: &str, name: &str, given: [&str; 2]| {
-        let disk = FakeStorage::default();
-        let page = ExamPage::open(link);
-        for (at, said) in given.into_iter().enumerate() {
-            page.answer(&disk, 1, at, page.questions.items[at].response_for(said).unwrap());
-        }
-        format!("Name: {name}\n{}\n", report_text(&page.sit(&disk, 2)))
-    };
     let first = lecturer.link(0, 1);
     let early = hand_in(&first, "Ana", ["A follower", "Three"]) + &hand_in(&first, "Cleo", ["The leader", "Three"]);
 
@@ -415,9 +465,76 @@ fn a_class_is_marked_by_a_corrected_key_unless_the_question_has_changed_too() {
     marker.set_own_decks(&own_decks);
     assert_eq!(scores(&Inbox::read(&[Source::from_text("", early.clone())]).results(&mut marker).0[0]), [2, 1]);
 
+    // Only the lecturer can tell whether the reworded card asks the same.
+    marker.confirmed = classes[0].rewordings();
+    assert_eq!(marker.confirmed.len(), 1);
+    assert_eq!(scores(&Inbox::read(&[Source::from_text("", early.clone())]).results(&mut marker).0[0]), [1, 0]);
+
     // A student who hands in the correction too counts once.
     let (classes, notes) = tables(&(early + &late.replace("Name: Ben", "Name: Cleo")));
     assert_eq!((scores(&classes[0]), notes.len()), (vec![2, 2], 1));
+}
+
+#[test]
+fn a_corrected_key_outlasts_the_correction_of_typos() {
+    let mut lecturer = Browser::with_file(&COURSE.replace("replica", "replca").replace("follower", "folower"));
+    lecturer.add_homework(&[]);
+    let early = hand_in(&lecturer.link(0, 1), "Ana", ["A folower", "Three"]);
+
+    lecturer.edit_deck(|deck| {
+        correct_key(deck, 0);
+        deck.cards[0].prompt = "Which replica takes writes?".to_owned();
+        deck.cards[0].answer = "A follower".to_owned();
+    });
+    let late = hand_in(&lecturer.link(0, 2), "Ben", ["A follower", "Three"]);
+
+    let (classes, notes) = tables(&(early + &late));
+    let n_right: Vec<usize> = classes[0].columns.iter().map(|column| column.n_right()).collect();
+    assert_eq!((n_right, classes[0].rewordings().len(), notes), (vec![2, 2, 0], 0, Vec::new()));
+}
+
+#[test]
+fn a_report_whose_link_has_lost_its_deck_is_marked_from_the_course() {
+    let lecturer = Browser::with_file(COURSE);
+    lecturer.add_homework(&[]);
+    let report = hand_in(&lecturer.link(0, 1), "Ana", ["The leader", "Three"]);
+    let edited = report.replace("#deck=", "#lost=").replace("answered: Three", "answered: Two");
+    assert_eq!(tables(&edited).0[0].submissions[0].n_right, 0);
+
+    let mut marker = Marker::new(pose);
+    let mut course = lecturer.contents().sent(sent_deck::Channel::Link);
+    marker.set_own_decks(&course.decks_mut().map(|it| it.clone()).collect::<Vec<_>>());
+    let (classes, _) = Inbox::read(&[Source::from_text("", edited)]).results(&mut marker);
+    assert_eq!(classes[0].submissions[0].n_right, 1);
+}
+
+#[test]
+fn a_link_has_only_the_cards_that_it_asks_and_takes_none_from_a_student() {
+    let lecturer = Browser::with_file(COURSE);
+    let excerpt = |nth: usize| {
+        lecturer.add_homework(&[]);
+        lecturer.edit(|course| {
+            course.handouts.homeworks[nth].edit(|config| config.chosen = vec![config.chosen[nth].clone()]);
+        });
+        let link = lecturer.link(nth, 10);
+        assert_eq!(ExamPage::open(&link).item_ids().len(), 1);
+
+        let packed = attachment::value(&link, attachment::DECK).unwrap();
+        let Ok(pack::Source::Text(file)) = unpack(packed, attachment::DECK) else { panic!("{packed}") };
+        Delivery::new(&sent_deck::parse(&file).unwrap(), "", &link, Some(10))
+    };
+    let [first, second] = [0, 1].map(excerpt);
+    let mut course = lecturer.contents().sent(sent_deck::Channel::Link);
+    let whole = Delivery::new(course.decks_mut().next().unwrap(), "", "", Some(5));
+
+    for (deliveries, expected) in [([&first, &second, &whole], [1, 2, 3]), ([&whole, &first, &second], [3, 3, 3])] {
+        let mut student = Browser::default();
+        let n_cards = deliveries.map(|delivery| {
+            receive(&student.disk.view(), &mut student.decks, std::slice::from_ref(delivery));
+            student.decks.decks().iter().map(|deck| deck.cards.len()).sum::<usize>()
+        });
+        assert_eq!(n_cards, expected);
+    }
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use faultline::content;
-use faultline::labs::{self, DESCRIPTORS, LabDescriptor};
+use faultline::labs::{DESCRIPTORS, LabDescriptor};
 use faultline::platform::query;
 use proptest::prelude::*;
 use proptest::sample::Index;

@@ -1,7 +1,6 @@
 //! The multi-leader lab's cart: its story by presses, and what its picture shows.
 
 use faultline::lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig, scene};
-use faultline::lab_kit::settings::setting::Config;
 use faultline::labs::multi_leader::CartPress::{self, Cut, Merge, Repair, Toggle};
 use faultline::labs::multi_leader::Spec;
 use faultline::platform::query::encode_query;

@@ -4,7 +4,7 @@ use faultline_model::consistency::{
     Evidence, FULL_BUDGET, History, Model, Obstacle, QUICK_BUDGET, Record, Verdict, assess,
 };
 
-use super::{arbitrary, check_key_orders, check_long, compare_searches, is_stopped_by_equal_times, oracle, parse};
+use super::{arbitrary, check_key_orders, check_long, compare_searches, oracle, parse};
 
 /// Rounds the times down to multiples of `step`, and changes nothing else.
 fn rounded(history: &History, step: u32) -> History {
@@ -64,10 +64,8 @@ fn rounding_down_the_times_of_a_linearizable_history_keeps_it_linearizable() {
         let short = imported(&rounded(&arbitrary(seed, 14, u32::MAX), step));
         assert_eq!(assess(&short, Model::Linearizable, FULL_BUDGET).verdicts[0], Verdict::Allowed, "{seed} {step}");
         let long = imported(&rounded(&arbitrary(seed, 200, u32::MAX), step));
-        let assessment = check_long(&long);
-        match &assessment.evidence {
-            Evidence::KeyOrders(orders) => check_key_orders(&long, orders),
-            Evidence::None if is_stopped_by_equal_times(&long, &assessment) => {}
+        match check_long(&long).evidence {
+            Evidence::KeyOrders(orders) => check_key_orders(&long, &orders),
             // With dozens of each client's operations at one instant, the budget may run out.
             Evidence::None if step == 100 => {}
             _ => panic!("{seed} {step}: {}", long.to_text(" ; ")),

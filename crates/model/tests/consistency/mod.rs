@@ -21,12 +21,6 @@ fn check_long(history: &History) -> Assessment {
     job::run(LongCheck::new(history.clone().into()))
 }
 
-/// Returns whether a history of several keys is undecided because of an instant that was too large to search.
-fn is_stopped_by_equal_times(history: &History, assessment: &Assessment) -> bool {
-    let has_several_keys = history.ops.iter().any(|op| op.key != history.ops[0].key);
-    has_several_keys && assessment.verdicts[0] == Verdict::Undecided(Obstacle::EqualTimes)
-}
-
 /// Draws a history with repeated values, CAS, timeouts and touching operations. Results come from a correct register,
 /// except for one in `one_in`.
 fn arbitrary(seed: u64, n_ops: u32, one_in: u32) -> History {
@@ -190,11 +184,8 @@ fn the_culprit_is_the_earliest_response_that_cannot_be_explained() {
 #[test]
 fn long_histories_of_a_correct_register_are_linearizable() {
     for history in (0..20).map(|seed| arbitrary(seed, 1_500, u32::MAX)).chain([long_history(1, 5_000, false)]) {
-        let assessment = check_long(&history);
-        match &assessment.evidence {
-            Evidence::KeyOrders(orders) => check_key_orders(&history, orders),
-            _ => assert!(is_stopped_by_equal_times(&history, &assessment), "{}", history.to_text(" ; ")),
-        }
+        let Evidence::KeyOrders(orders) = check_long(&history).evidence else { panic!("{}", history.to_text(" ; ")) };
+        check_key_orders(&history, &orders);
     }
 }
 

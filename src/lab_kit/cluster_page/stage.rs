@@ -133,7 +133,7 @@ impl Stage {
         let model = &self.canvas.run.model;
         let replayed_result = selected.filter(|selected| is_past && *selected < model.results.len());
         let text = match replayed_result {
-            Some(result) => model.explain_at(result, rewound_from),
+            Some(result) => model.explain_with(result, rewound_from, self.why.narrate),
             None => (self.caption)(&self.canvas.instant(at)),
         };
 

@@ -319,6 +319,7 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
         hint: page.why.hint.unwrap_or(strings.hint),
         describe_change: C::describe_change,
         prefers_latest: mode.is_prediction(),
+        narrate: page.why.narrate,
         explains_every_result: strings.explains_every_result || mode.is_prediction() || !is_running_on,
     };
 

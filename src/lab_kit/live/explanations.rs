@@ -19,12 +19,12 @@ pub fn explain_from_facts(
     ops: Vec<CompletedOp>,
     success: impl Fn(&CompletedOp) -> Option<String> + 'static,
 ) -> ExplainResult {
-    Rc::new(move |index, outlook| {
+    Rc::new(move |index, narrate| {
         let result = &ops[index];
         let op = OpId(result.op as u32);
         let wording = Wording { facts: &facts, names, is_live: true };
         let own = if wording.has_problem(op) { None } else { result.explain_older_value().or_else(|| success(result)) };
-        own.or_else(|| Some(wording.explain(op, outlook)))
+        own.or_else(|| Some(narrate?.tell(&wording, op)))
     })
 }
 

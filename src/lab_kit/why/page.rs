@@ -19,6 +19,7 @@ use crate::viz::cluster::spotlight::Spotlight;
 use crate::viz::cluster::view_model::LiveViewModel;
 use crate::viz::names::Names;
 use crate::viz::playback::Playhead;
+use crate::viz::wording::Narrate;
 
 /// The function that does the work of [`use_why`]. It is part of a lab's [rest](crate::lab_kit::rest).
 pub type RenderWhy<C> = fn(&WhyContext<C>) -> Why;
@@ -59,6 +60,8 @@ pub struct Why {
     pub spotlight: Option<Rc<Spotlight>>,
     /// Replaces the caption that invites a first move.
     pub hint: Option<&'static str>,
+    /// Words the causes in captions.
+    pub narrate: Option<Narrate>,
     pub aside: Option<Rc<Aside>>,
     /// How far the run had got, while an inquiry moves its playhead. The picture then takes no presses.
     pub held_at: Option<Tick>,

@@ -18,6 +18,7 @@ use crate::lab_kit::layout::LabLayout;
 use crate::lab_kit::page_state::{Cause, Mode};
 use crate::platform::embed;
 use crate::viz::playback::Playhead;
+use crate::viz::wording::Narrate;
 
 /// Returns whether the page explains its run. It must never answer an open question or goal.
 fn is_offered(layout: &LabLayout) -> bool {
@@ -35,7 +36,7 @@ pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
     let paused_run = state.paused_run.take();
     if !is_offered(layout) || run.systems.is_empty() {
         state.open.take();
-        return Why::default();
+        return Why { narrate: Some(Narrate::FULL), ..Why::default() };
     }
 
     let identity = || run_identity(&session.config.to_query());
@@ -58,7 +59,12 @@ pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
     }
 
     state.on_mark.replace(mark_handler(run.systems.clone(), reached, playhead, &on_ask));
-    Why { switch: Some(pause_switch(playhead)), on_ask: Some(state.on_mark_proxy.clone()), ..why }
+    Why {
+        narrate: Some(Narrate::FULL),
+        switch: Some(pause_switch(playhead)),
+        on_ask: Some(state.on_mark_proxy.clone()),
+        ..why
+    }
 }
 
 fn resume_handler(playhead: Playhead) -> Callback<()> {

@@ -8,7 +8,7 @@ use super::draw::participant_name;
 use super::instant::Instant;
 use super::requests::{RequestKind, RequestSpan};
 use super::view_model::{ClientResult, ClusterRun, OpStatus, Participant};
-use crate::viz::wording::Outlook;
+use crate::viz::wording::Narrate;
 
 /// How many of the latest results may still be the subject of the caption.
 const N_RECENT: usize = 8;
@@ -33,6 +33,8 @@ pub struct CaptionOptions {
     pub explains_every_result: bool,
     /// Whether the latest result takes precedence over an earlier problem, because a question is about it.
     pub prefers_latest: bool,
+    /// Words the cause of a result, once its code has loaded.
+    pub narrate: Option<Narrate>,
 }
 
 /// What a caption is about.
@@ -78,9 +80,10 @@ pub fn caption(instant: &Instant, options: &CaptionOptions) -> String {
             let is_early = has_new_settings && (is_problem(result) || result.is_lost(at));
 
             // What may still come of the result could be what a question asks.
-            let outlook = if instant.is_asking() { Outlook::Withheld } else { Outlook::Told };
+            let narrate =
+                if instant.is_asking() { options.narrate.map(Narrate::without_outlook) } else { options.narrate };
 
-            let text = model.explain_with(index, at, outlook);
+            let text = model.explain_with(index, at, narrate);
             text + if is_early { EARLY } else { "" }
         }
         Subject::Request(request) => describe_request(request),
@@ -252,6 +255,7 @@ mod tests {
         describe_change: |_, _| (String::new(), String::new()),
         explains_every_result: false,
         prefers_latest: false,
+        narrate: None,
     };
 
     #[test]

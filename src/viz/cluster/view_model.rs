@@ -15,7 +15,7 @@ use super::instant::RunKind;
 use super::labels::{self, Label, Term};
 use super::layout::ClusterLayout;
 use super::requests::Requests;
-use crate::viz::wording::Outlook;
+use crate::viz::wording::Narrate;
 
 /// A client or server in the cluster view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -390,8 +390,9 @@ pub struct ClusterRun {
 /// The `Trace` of any protocol.
 pub type AnyTrace = Rc<dyn std::any::Any>;
 
-/// Explains the result with the given index in a sentence. Returns `None` if there is nothing to add to its caption.
-pub type ExplainResult = Rc<dyn Fn(usize, Outlook) -> Option<String>>;
+/// Explains the result with the given index in a sentence. Returns `None` if there is nothing to add to its caption,
+/// or if that needs a narrator which has not loaded.
+pub type ExplainResult = Rc<dyn Fn(usize, Option<Narrate>) -> Option<String>>;
 
 /// Everything that live mode displays about a run.
 #[derive(Clone)]
@@ -431,14 +432,14 @@ impl LiveViewModel {
 
     /// Explains a result without giving away a loss that happens after `at`.
     pub fn explain_at(&self, index: usize, at: Tick) -> String {
-        self.explain_with(index, at, Outlook::Told)
+        self.explain_with(index, at, Some(Narrate::FULL))
     }
 
-    /// Like [`Self::explain_at`], but can withhold what may still come of the result.
-    pub fn explain_with(&self, index: usize, at: Tick, outlook: Outlook) -> String {
+    /// Like [`Self::explain_at`], for a lab's first chunk. It only states the result until `narrate` has loaded.
+    pub fn explain_with(&self, index: usize, at: Tick, narrate: Option<Narrate>) -> String {
         let result = &self.results[index];
         let is_premature = result.lost_at.is_some_and(|lost_at| at < lost_at);
-        let explanation = if is_premature { None } else { (self.explain)(index, outlook) };
+        let explanation = if is_premature { None } else { (self.explain)(index, narrate) };
         explanation.unwrap_or_else(|| format!("{}.", result.caption_at(at)))
     }
 

@@ -20,15 +20,35 @@ pub enum Outlook {
     Withheld,
 }
 
-impl Wording<'_> {
-    /// Explains a request's anomaly if it ever has one, and otherwise its success.
-    pub fn explain(&self, op: OpId, outlook: Outlook) -> String {
-        match self.facts.anomaly_of(op, Tick(u64::MAX)) {
-            Some(anomaly) => self.cause(anomaly, outlook),
-            None => self.success(op),
-        }
+/// Handle to the lazily loaded code that finds and words the causes of results. That is about 25 kB of a lab's rest.
+#[derive(Clone, Copy)]
+pub struct Narrate {
+    explain: fn(&Wording, OpId, Outlook) -> String,
+    outlook: Outlook,
+}
+
+impl Narrate {
+    /// Tells all. A chunk that names it loads its code.
+    pub const FULL: Narrate = Narrate { explain, outlook: Outlook::Told };
+
+    pub fn without_outlook(self) -> Narrate {
+        Narrate { outlook: Outlook::Withheld, ..self }
     }
 
+    /// Explains a request's anomaly if it ever has one, and otherwise its success.
+    pub fn tell(self, wording: &Wording, op: OpId) -> String {
+        (self.explain)(wording, op, self.outlook)
+    }
+}
+
+fn explain(wording: &Wording, op: OpId, outlook: Outlook) -> String {
+    match wording.facts.anomaly_of(op, Tick(u64::MAX)) {
+        Some(anomaly) => wording.cause(anomaly, outlook),
+        None => wording.success(op),
+    }
+}
+
+impl Wording<'_> {
     /// Returns whether a request ever has an anomaly.
     pub fn has_problem(&self, op: OpId) -> bool {
         self.facts.anomaly_of(op, Tick(u64::MAX)).is_some()

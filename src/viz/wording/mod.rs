@@ -11,7 +11,7 @@ use faultline_model::history::{Command, Operation, Outcome, Value};
 use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::quorum_system::members;
 
-pub use self::captions::Outlook;
+pub use self::captions::{Narrate, Outlook};
 use crate::ui::format::join_words;
 use crate::viz::names::Names;
 

@@ -201,6 +201,7 @@ fn check_caption<C: LiveLab>(instant: &Instant, explains_every_result: bool, con
         describe_change: C::describe_change,
         explains_every_result,
         prefers_latest: false,
+        narrate: Some(faultline::viz::wording::Narrate::FULL),
     };
     let (text, model, at) = (caption(instant, &options), &instant.run.model, instant.at);
     let subjects: Vec<_> = (0..model.results.len()).filter(|nth| model.explain_at(*nth, at) == text).collect();

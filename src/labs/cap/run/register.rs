@@ -24,7 +24,7 @@ use crate::labs::cap::strings;
 use crate::platform::query_values::parse_builtin;
 use crate::viz::cluster::view_model::AnyTrace;
 use crate::viz::names::Names;
-use crate::viz::wording::{Outlook, Wording};
+use crate::viz::wording::{Narrate, Wording};
 
 /// The servers that Ana and Ben use.
 pub const COORDINATORS: [u8; 2] = [0, 2];
@@ -52,7 +52,7 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     let marks = marks(&systems);
     let results = marks.iter().map(|mark| mark.result.clone()).collect();
     let facts: Vec<(Side, Rc<RunFacts>)> = systems.iter().map(|system| (system.side, system.facts.clone())).collect();
-    let explain = Rc::new(move |nth: usize, outlook: Outlook| explain(&marks[nth], &facts, outlook));
+    let explain = Rc::new(move |nth: usize, narrate: Option<Narrate>| explain(&marks[nth], &facts, narrate));
 
     let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
     LiveViewModel { results, explain, ..LiveViewModel::new(panels, Vec::new(), traces) }
@@ -95,7 +95,7 @@ fn strip_row(op: &CompletedOp, system: usize, n_systems: usize) -> Option<u8> {
 }
 
 /// Explains a mark's problem, or why its older value is not one.
-fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], outlook: Outlook) -> Option<String> {
+fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], narrate: Option<Narrate>) -> Option<String> {
     let (side, facts) = &systems[mark.system];
     let wording = Wording { facts, names: Names(SERVER_NAMES), is_live: true };
     let id = OpId(mark.op.op as u32);
@@ -103,7 +103,7 @@ fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], outlook: Outlook) -> O
         return mark.op.explain_older_value().map(|why| format!("{}. {why}", mark.result.caption));
     }
 
-    let problem = wording.explain(id, outlook);
+    let problem = narrate?.tell(&wording, id);
     Some(if systems.len() > 1 { format!("{}: {problem}", strings::side(*side)) } else { problem })
 }
 

@@ -152,7 +152,7 @@ struct Rows {
 impl Rows {
     /// Divides `room` among `n` replicas.
     fn new(room: f64, n: u8, row_max: f64) -> Rows {
-        let pitch = (room / f64::from(n)).clamp(PITCH_MIN, row_max + ROW_GAP_MAX).floor();
+        let pitch = (room / f64::from(n)).max(PITCH_MIN).min(row_max + ROW_GAP_MAX).floor();
         let has_labels = pitch >= LABELLED_MIN + LABEL_HEIGHT;
         let replica_height = if has_labels {
             (pitch - LABEL_HEIGHT).min(row_max)

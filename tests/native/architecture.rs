@@ -376,8 +376,8 @@ fn queries_are_split_in_one_place() {
     let splitters = files.iter().filter(|file| file.path.starts_with("src/") && file.text.contains("split('&')"));
     let mut paths: Vec<&str> = splitters.map(|file| file.path.as_str()).collect();
     paths.sort_unstable();
-    // The Anki importer splits HTML at its entities.
-    assert_eq!(paths, ["src/platform/query.rs", "src/study/decks/import/anki.rs"], "use `Query`");
+    // The importers look for entities in texts that may be HTML.
+    assert_eq!(paths, ["src/platform/file_import/html.rs", "src/platform/query.rs"], "use `Query`");
 }
 
 #[test]

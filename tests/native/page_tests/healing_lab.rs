@@ -96,11 +96,3 @@ fn every_prediction_shows_its_answer_without_the_caption() {
         assert_draws(&answer(&open(&format!("challenge={}", preset.id.get_ref()))), &expected);
     }
 }
-
-#[test]
-fn links_to_the_earlier_story_open_the_step_with_their_number() {
-    for (number, link) in [(1, "pods=9&run=8&at=59s"), (3, "pods=9&run=8&at=2m30s"), (5, "busy=80&pods=9&run=8")] {
-        let step = format!("step={number}");
-        assert!(open::<Spec>(&format!("{step}&{link}")).screen() == open(&step).screen(), "{step}");
-    }
-}

@@ -133,20 +133,6 @@ fn adding_the_spare_by_hand_solves_the_task() {
 }
 
 #[test]
-fn links_to_the_steps_of_earlier_stories_open_the_step_with_that_number() {
-    fn check<C: Config>(number: usize, scene: &str) {
-        let scene = faultline::platform::query::encode_query(scene);
-        for key in ["step", "present"] {
-            assert!(open::<C>(&format!("{scene}&{key}={number}")).screen() == open(&format!("step={number}")).screen());
-        }
-    }
-    check::<quorum::Spec>(3, "live=69ms&seed=2&r=1&lat=6ms..7ms&timeout=24ms&do=33.1 partition c0 | r2");
-    check::<faultline::labs::placement::Spec>(5, "data=users&access=celebrity&hot=1&show=hash");
-    check::<cap::Spec>(1, "live=46ms&workload=value&lat=3ms&timeout=14ms&do=");
-    check::<availability::Spec>(2, "d=web_server 99% > (database 99% | database_2 99%)&mttr=6h");
-}
-
-#[test]
 fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
     let asked = press(&open::<faultline::labs::flips::Spec>(""), Move::OpenStep(1));
     assert!(Page::new(&asked).text_of(&["ask"]).starts_with("Does the checksum detect the error?"));

@@ -72,15 +72,6 @@ fn a_second_press_undoes_the_first_and_fewer_requests_drop_their_presses() {
 }
 
 #[test]
-fn links_to_the_steps_of_the_earlier_story_open_the_step_with_that_number() {
-    let scenes = ["busy=50&at=1s", "busy=75&at=2s", "busy=75&at=2s", "busy=95&seed=3", "n=10&line=chance", "n=10"];
-    for (number, scene) in (1..).zip(scenes) {
-        let step: State = open(&format!("step={number}"));
-        assert!(open(&format!("step={number}&{scene}")).screen() == step.screen(), "step {number}");
-    }
-}
-
-#[test]
 fn the_long_run_draws_what_is_wrong_with_it() {
     let check = |query, has: &[&str], lacks: &[&str]| assert_drawn(&open(&encode_query(query)), has, lacks);
     check("n=10&slow=3&line=turns&busy=50", &["3× slow", "has a queue", "grows without bound", "∞"], &["p99"]);

@@ -4,9 +4,12 @@
 //! ::week-3:: What is a quorum? { =A majority  ~One server#Any two of them may disagree.  ####Of all servers. }
 //! ```
 //!
-//! A question with one correct option becomes a multiple-choice card, matching pairs of step and position an ordering
-//! card, and a numerical question a numeric card with its tolerance or range. Any other question with an answer becomes a recall
-//! card, including one with several correct options. Partial credit counts as wrong, unless no option earns more.
+//! A question with one correct option becomes a multiple-choice card, and a numerical question a numeric card with its
+//! tolerance or range. A matching question that asks for an order, and pairs steps with positions, becomes an ordering
+//! card. Any other question with an answer becomes a recall card, including one with several correct options. Partial
+//! credit counts as wrong, unless no option earns more.
+
+use std::collections::BTreeSet;
 
 use super::cleaning::Cleaner;
 use super::spreadsheet::{build_cards, escape_backslashes};
@@ -20,6 +23,8 @@ use crate::study::practice::{Value, answer};
 const NO_ANSWERS: &str = "it has no answers in braces, such as `{=right ~wrong}`";
 /// The weight of an option that earns full marks.
 const FULL_WEIGHT: u8 = 100;
+/// The words by which a matching question asks for an order. Without one, its numbers may be counts.
+const ORDER_WORDS: [&str; 9] = ["order", "sequence", "step", "steps", "sort", "arrange", "rank", "first", "earliest"];
 
 /// Parses GIFT. Returns `None` if the text is in another format.
 pub fn parse(text: &str) -> Option<ParsedDeck> {
@@ -201,7 +206,7 @@ impl<'a> GiftQuestion<'a> {
 
         if block.is_numeric {
             card.add_number(first_correct.map_or("", |option| option.text.trim()));
-        } else if let Some(steps) = steps(&block.options) {
+        } else if let Some(steps) = card.ordered_steps(&block) {
             for (n, step) in (1..).zip(steps) {
                 card.add_plain("step #", n, step);
             }
@@ -239,15 +244,35 @@ impl CardBuilder<'_> {
         self.add(name, n, self.plain(text));
     }
 
-    /// Adds the question. If several choices are correct, it lists them all, since the card will not offer them.
+    /// Returns the steps in their order, if the question asks for one.
+    fn ordered_steps<'b>(&self, block: &AnswerBlock<'b>) -> Option<Vec<&'b str>> {
+        let prompt = self.prompt().to_lowercase();
+        let asks_for_order = prompt.split(|c: char| !c.is_alphabetic()).any(|word| ORDER_WORDS.contains(&word));
+        if asks_for_order { steps(&block.options) } else { None }
+    }
+
+    /// Adds the question, and lists in it the choices or the items to match that the card will not offer.
     fn add_question(&mut self, block: &AnswerBlock) {
         let mut prompt = self.prompt();
         if block.has_several_correct_choices() {
             for option in &block.options {
                 prompt += &format!("\n• {}", self.plain(option.text));
             }
+        } else if self.ordered_steps(block).is_none() {
+            prompt += &self.items_to_match(block);
         }
         self.add("question", UNNUMBERED, prompt);
+    }
+
+    /// Lists the two sides of a matching question. The right side is sorted, so that its order gives nothing away.
+    fn items_to_match(&self, block: &AnswerBlock) -> String {
+        let pairs: Option<Vec<_>> = block.options.iter().map(|option| option.text.split_once(" -> ")).collect();
+        let Some(pairs) = pairs.filter(|pairs| pairs.len() > 1 && !block.has_choices) else { return String::new() };
+
+        let items = pairs.iter().map(|(left, _)| self.plain(left)).filter(|item| !item.is_empty());
+        let list: String = items.map(|item| format!("\n• {item}")).collect();
+        let targets: BTreeSet<String> = pairs.iter().map(|(_, right)| self.plain(right)).collect();
+        format!("{list}\nChoose from: {}", Vec::from_iter(targets).join("; "))
     }
 
     fn add_true_false(&mut self, is_true: bool, feedback: &str) {
@@ -493,6 +518,14 @@ Why? {}
     }
 
     #[test]
+    fn numbers_to_match_are_positions_only_if_the_question_asks_for_an_order() {
+        let text = "::copies:: Match each system to its replicas. {=HDFS -> 3 =Kafka -> 1 =Elasticsearch -> 2}";
+        let table = csv::write(&parse(text).expect("it is GIFT").cards);
+        assert!(table.contains("• HDFS\n• Kafka\n• Elasticsearch\nChoose from: 1; 2; 3"), "{table}");
+        assert!(table.contains("HDFS: 3\nKafka: 1\nElasticsearch: 2") && !table.contains("step 1"), "{table}");
+    }
+
+    #[test]
     fn a_moodle_export_loses_no_question() {
         let text = include_str!("../../../../tests/samples/moodle-export.gift");
         let parsed = crate::study::decks::parse("quiz.txt", text, Default::default()).expect("it is unambiguous");
@@ -510,7 +543,10 @@ Why? {}
             Paxos",,,,,,
             leader,Who accepts writes?,the leader,,,,,,
             clocks,Clocks never drift.,False,,True,Quartz drifts.,,,
-            systems,Match each system with its protocol.,"etcd: Raft
+            systems,"Match each system with its protocol.
+            • etcd
+            • ZooKeeper
+            Choose from: Paxos; Raft; Zab","etcd: Raft
             ZooKeeper: Zab",,,,,,
             essay,Why replicate?,To survive failures.,,,,,,
         "#]]

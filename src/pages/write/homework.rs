@@ -9,11 +9,15 @@ use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
 use crate::pages::teach::packages::STANDARDS;
+use crate::platform::browser::storage::{read_session, write_session};
 use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::QUERY_MAX;
+use crate::platform::query::{self, QUERY_MAX, QueryParams};
 use crate::platform::route::Route;
 use crate::platform::share_request::ShareRequest;
 use crate::ui::widgets::{button, checkbox, hint, paragraph, select};
+
+/// The start of the sessionStorage key that holds the form's input for a task.
+const DRAFT_KEY_PREFIX: &str = "faultline.task-draft.";
 
 #[derive(Properties, PartialEq)]
 pub struct HomeworkProps {
@@ -32,6 +36,25 @@ struct HomeworkOptions {
 }
 
 impl HomeworkOptions {
+    fn from_query(query: &str) -> HomeworkOptions {
+        let mut params = QueryParams::parse(query);
+        HomeworkOptions {
+            question: params.take_text("say"),
+            guarantee: params.take_text("promise").unwrap_or_default(),
+            has_program: params.has("program"),
+            has_run: params.has("run"),
+        }
+    }
+
+    fn to_query(&self) -> String {
+        let mut pairs = Vec::new();
+        pairs.extend(self.question.clone().map(|question| ("say", question)));
+        pairs.extend((!self.guarantee.is_empty()).then(|| ("promise", self.guarantee.clone())));
+        pairs.extend(self.has_program.then(|| ("program", "1".to_owned())));
+        pairs.extend(self.has_run.then(|| ("run", "1".to_owned())));
+        query::write(&pairs)
+    }
+
     /// Returns the task on screen, with the changes that the teacher has made in the form.
     fn task(&self, params: &EditorParams) -> Task {
         let mut task = params.task.clone();
@@ -58,12 +81,25 @@ fn built_in(task: &Task) -> &'static Challenge {
     by_name(task.challenge.name).unwrap_or(&CHALLENGES[0])
 }
 
+/// Returns the form's input, which outlasts a reload and a visit to another page.
+#[hook]
+fn use_draft(task: &Task) -> UseStateHandle<HomeworkOptions> {
+    let key = format!("{DRAFT_KEY_PREFIX}{}", task.id());
+    let options = use_state_eq(|| HomeworkOptions::from_query(&read_session(&key).unwrap_or_default()));
+    use_effect_with(options.to_query(), move |query| {
+        if !query.is_empty() || read_session(&key).is_some() {
+            write_session(&key, query);
+        }
+    });
+    options
+}
+
 /// The homework section, with its form.
 #[component]
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     let site = use_site();
     let maker = use_package_maker();
-    let options = use_state_eq(HomeworkOptions::default);
+    let options = use_draft(&params.task);
 
     let on_question = {
         let options = options.clone();
@@ -166,6 +202,14 @@ mod tests {
 
     fn shared_query(options: HomeworkOptions) -> String {
         options.task(&EditorParams::from_query(CUSTOM).0).to_query()
+    }
+
+    #[test]
+    fn a_draft_is_read_back_as_it_was_typed() {
+        let question = Some("Why is R + W > N & not 100%?\nSay so.".to_owned());
+        let options = HomeworkOptions { question, guarantee: "converged".to_owned(), has_program: true, has_run: true };
+        assert!(HomeworkOptions::from_query(&options.to_query()) == options);
+        assert!(HomeworkOptions::from_query("") == HomeworkOptions::default());
     }
 
     #[test]

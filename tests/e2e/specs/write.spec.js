@@ -1,7 +1,7 @@
 // "Write it yourself": the editor, the JavaScript engine in its worker, the search, and saved programs.
 import { readFileSync } from "node:fs";
 import { protocolEditor } from "../pages/protocol-editor.js";
-import { expect, open, openOrigin, parameter, seedStorage, test } from "../support/faultline.js";
+import { expect, open, openOrigin, parameter, ready, seedStorage, test } from "../support/faultline.js";
 
 const read = (path) => readFileSync(new URL(`../../../crates/${path}`, import.meta.url), "utf8");
 const SOLUTION = read("script/challenges/1-solution.js");
@@ -183,6 +183,11 @@ test("homework by link has the teacher's question and starter", async ({ page, c
   await page.getByText("Set it as homework").click();
   await page.getByLabel("What students read").fill("Why does <b>Cleo</b> see the old value?");
   await page.getByLabel("Students start from the program in the editor").check();
+  await page.waitForFunction(() => sessionStorage.getItem("faultline.task-draft.back-in-time")?.includes("program=1"));
+  await page.reload();
+  await ready(page);
+  await page.getByText("Set it as homework").click();
+  await expect(page.getByLabel("What students read")).toHaveValue("Why does <b>Cleo</b> see the old value?");
   await editor.button("Share the task").click();
   await page.getByRole("radio", { name: "Embed" }).check();
   await editor.button("Copy the element").click();

@@ -9,8 +9,8 @@ use super::register_search::{Access, Finding, INITIAL, RegisterSearch, Test, mer
 use super::shrink::Shrinker;
 use super::timeline::{Interner, sorted_by};
 use super::{
-    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, Verdict, across_keys,
-    explain,
+    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, SHORT_MAX, Verdict,
+    across_keys, explain,
 };
 use crate::job::Job;
 
@@ -28,8 +28,6 @@ pub struct LongCheck {
     search: Option<RegisterSearch>,
     steps_left: u64,
     orders: Vec<Vec<usize>>,
-    /// Each operation's place in its key's order.
-    places: Vec<Option<usize>>,
     obstacle: Option<Obstacle>,
     /// The earliest violation so far, with its key.
     violation: Option<(usize, Access)>,
@@ -37,19 +35,17 @@ pub struct LongCheck {
     shrinker: Option<Shrinker>,
     /// The instants that are left to check across keys, latest first.
     crossings: Vec<Vec<usize>>,
-    /// How many more of them may be searched.
-    n_searches_left: usize,
 }
 
 impl LongCheck {
     pub fn new(history: Rc<History>) -> LongCheck {
         let keys = if history.is_timed { accesses_by_key(&history) } else { Vec::new() };
-        let crossings = if keys.len() > 1 { across_keys::crossings(&history) } else { Vec::new() };
+        let mut crossings = if keys.len() > 1 { across_keys::crossings(&history) } else { Vec::new() };
+        crossings.retain(|crossing| crossing.len() <= SHORT_MAX);
+        crossings.drain(..crossings.len().saturating_sub(CROSSING_BUDGET / history.ops.len().max(1)));
         LongCheck {
             keys,
             crossings,
-            n_searches_left: CROSSING_BUDGET / history.ops.len().max(1),
-            places: vec![None; history.ops.len()],
             obstacle: (!history.is_timed).then_some(Obstacle::NoTimes),
             history,
             n_checked: 0,
@@ -86,12 +82,7 @@ impl LongCheck {
         match (&mut self.shrinker, finding) {
             (Some(shrinker), Finding::GaveUp(_)) => return shrinker.record(None),
             (Some(shrinker), finding) => return shrinker.record(Some(matches!(finding, Finding::Violation(_)))),
-            (None, Finding::Order(order)) => {
-                for (place, op) in order.iter().enumerate() {
-                    self.places[*op] = Some(place);
-                }
-                self.orders.push(order);
-            }
+            (None, Finding::Order(order)) => self.orders.push(order),
             (None, Finding::Violation(culprit)) => self.violation = Some((self.n_checked, culprit)),
             (None, Finding::GaveUp(obstacle)) => self.obstacle = Some(obstacle),
         }
@@ -100,30 +91,12 @@ impl LongCheck {
 
     /// Once the keys are done, checks the next instant across keys. Returns the result if it is then known.
     fn check_a_crossing(&mut self) -> Option<Assessment> {
-        if self.violation.is_some() {
-            return Some(self.assessment());
-        }
-        let Some(crossing) = self.next_unsettled_crossing() else { return Some(self.assessment()) };
-        if self.n_searches_left == 0 {
-            self.obstacle = self.obstacle.or(Some(Obstacle::EqualTimes));
-            return Some(self.assessment());
-        }
-
-        self.n_searches_left -= 1;
-        match across_keys::conflict(&self.history, &crossing) {
-            Ok(conflict) => conflict.map(forbidden),
-            Err(obstacle) => {
-                self.obstacle = self.obstacle.or(Some(obstacle));
-                None
+        match self.crossings.pop() {
+            Some(crossing) if self.violation.is_none() => {
+                across_keys::conflict(&self.history, &crossing).map(forbidden)
             }
+            _ => Some(self.assessment()),
         }
-    }
-
-    /// Returns the next crossing at which the keys' orders are not known to fit together.
-    fn next_unsettled_crossing(&mut self) -> Option<Vec<usize>> {
-        let lacks_an_order = self.orders.len() < self.keys.len();
-        std::iter::from_fn(|| self.crossings.pop())
-            .find(|crossing| lacks_an_order || across_keys::has_cycle(&self.history, crossing, &self.places))
     }
 
     fn assessment(&mut self) -> Assessment {

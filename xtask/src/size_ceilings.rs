@@ -16,17 +16,21 @@ use crate::{
 use anyhow::{Context, Result, bail, ensure};
 use std::{collections::BTreeMap, path::Path};
 
-/// The routes of the home page, the three core labs and the quiz.
-const CORE_ROUTES: [&str; 5] = ["", "labs/quorum/", "labs/cap/", "labs/availability/", "quiz/"];
-/// The first-load ceiling of those pages.
-const CORE_CEILING: u64 = 500_000;
+/// The first-load ceilings of the home page, the three core labs and the quiz, by route.
+const CORE_CEILINGS: [(&str, u64); 5] = [
+    ("", 340_000),
+    ("labs/quorum/", 500_000),
+    ("labs/cap/", 500_000),
+    ("labs/availability/", 460_000),
+    ("quiz/", 340_000),
+];
 /// The first-load ceiling of all other pages.
-const DEFAULT_CEILING: u64 = 600_000;
+const DEFAULT_CEILING: u64 = 650_000;
 /// The ceiling of everything that the service worker precaches, excluding fonts.
 const PRECACHE_CEILING: u64 = 3_400_000;
 const FONTS_CEILING: u64 = 90_000;
 /// The ceiling of all files that a host stores, uncompressed.
-const SITE_CEILING: u64 = 40_000_000;
+const SITE_CEILING: u64 = 35_000_000;
 
 /// The script that embedding sites load.
 const EMBED_SCRIPT: &str = "embed.js";
@@ -37,7 +41,8 @@ const LISTED_FILES: usize = 5;
 
 /// Returns the ceiling for a page's first load.
 pub fn page_ceiling(load: &FirstLoad) -> u64 {
-    if CORE_ROUTES.contains(&load.route.as_str()) { CORE_CEILING } else { DEFAULT_CEILING }
+    let core = CORE_CEILINGS.iter().find(|(route, _)| *route == load.route);
+    core.map_or(DEFAULT_CEILING, |(_, ceiling)| *ceiling)
 }
 
 /// Prints the sizes of a site's assets and first loads. Returns the ceiling violations, if any.
@@ -116,10 +121,12 @@ mod tests {
             FirstLoad { route: route.to_string(), files: files.into() }
         };
         let check = |loads: &[FirstLoad]| check(loads, &BTreeMap::new(), 0);
-        let (lab, other) = (CORE_CEILING - 1_000, DEFAULT_CEILING - 1_000);
+        let lab_ceiling = page_ceiling(&load("labs/cap/", 0));
+        assert!(lab_ceiling < DEFAULT_CEILING);
+        let (lab, other) = (lab_ceiling - 1_000, DEFAULT_CEILING - 1_000);
         assert!(check(&[load("labs/cap/", lab), load("exam/", other)]).is_ok());
         let error = check(&[load("labs/cap/", lab + 1)]).unwrap_err().to_string();
-        let [total, ceiling] = [CORE_CEILING + 1, CORE_CEILING].map(kilobytes);
+        let [total, ceiling] = [lab_ceiling + 1, lab_ceiling].map(kilobytes);
         assert!(error.contains(&format!("first load of labs/cap: {total}, ceiling {ceiling}")), "{error}");
         assert!(error.contains(&format!("largest: shared.bin {}, index.html 1.0 kB", kilobytes(lab + 1))), "{error}");
     }

@@ -124,7 +124,7 @@ mod tests {
         let (home, empty) = (page("", 50_000), page("empty/", 25_000));
         let text = markdown_table(&[ceiling_row(&home)]) + &markdown_table(&baseline_rows(&home, &empty));
         let ceiling = kilobytes(size_ceilings::page_ceiling(&home));
-        let expected = format!("| **first load of home, gzip** | 50.0 kB | ceiling {ceiling} | 0.10 |");
+        let expected = format!("| **first load of home, gzip** | 50.0 kB | ceiling {ceiling} | 0.15 |");
         assert!(text.contains(&expected), "{text}");
         assert!(text.contains("| first load of home, gzip | 50.0 kB | empty app 25.0 kB | 2.00 |"), "{text}");
     }

@@ -7,7 +7,7 @@ use fixedbitset::{Block, FixedBitSet};
 use std::array::from_fn;
 
 /// The cost of one more file, in uncompressed bytes: its request, and the compression that is lost by packing it apart.
-const REQUEST_COST: u64 = 5_500;
+const REQUEST_COST: u64 = 3_500;
 
 /// A bit set of chunks, indexed by their position in the list of names.
 pub type ChunkSet = FixedBitSet;

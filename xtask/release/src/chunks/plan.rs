@@ -11,7 +11,7 @@ use xtask::chunk_table;
 /// The first screens that most visitors open: the home page, the three core labs and the quiz.
 const CORE_CHUNKS: [&str; 5] = ["opening", "quorum", "cap", "availability", "quiz"];
 /// The weight of each of those.
-const CORE_WEIGHT: u64 = 2_000;
+const CORE_WEIGHT: u64 = 5_000;
 /// The weight of any other chunk that blocks a page's first load.
 const BLOCKING_WEIGHT: u64 = 100;
 /// The weight of a chunk that loads after its page is interactive.

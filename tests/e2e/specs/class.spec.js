@@ -26,7 +26,11 @@ test("the reports of a class become a table, and the common mistake leads to its
   await expect(page.getByRole("row", { name: /^Noah/ })).toContainText("0 of 5");
   await expect(page.getByText("2 of 2 left it blank").first()).toBeVisible();
   const others = Array.from({ length: 28 }, (_, nth) => reports[0].replace("Mia", `Student ${nth}`));
-  await page.getByLabel("Paste the reports").fill([...reports, ...others, reports[1]].join("\n\n"));
+  // A paste is one input event, whereas `fill` makes one for each of these thousand lines.
+  await page.getByLabel("Paste the reports").evaluate((field, text) => {
+    field.value = text;
+    field.dispatchEvent(new InputEvent("input", { bubbles: true }));
+  }, [...reports, ...others, reports[1]].join("\n\n"));
   await expect(page.getByRole("row").filter({ hasText: "0 of 5" })).toHaveCount(30);
   await expect(page.getByText("30 of 30 left it blank").first()).toBeVisible();
   await page.getByRole("link", { name: "Show it in the lab" }).first().click();

@@ -75,7 +75,7 @@ fn key_placements_match_their_pinned_fingerprints() {
 fn pinned_links_keep_their_fingerprints() {
     for descriptor in DESCRIPTORS {
         for query in descriptor.pinned_links() {
-            let link = links::current().find(|link| (link.lab, link.query) == (descriptor.lab.id, query));
+            let link = links::links().find(|link| (link.lab, link.query) == (descriptor.lab.id, query));
             let expected = link.expect("the corpus lists every pinned link").fingerprint;
             assert_eq!((descriptor.report)(query).fingerprint, expected, "{}?{query}", descriptor.lab.id);
         }
@@ -84,7 +84,7 @@ fn pinned_links_keep_their_fingerprints() {
 
 #[wasm_bindgen_test]
 fn a_sample_of_corpus_links_keeps_its_fingerprints() {
-    for link in links::current().step_by(11) {
+    for link in links::links().step_by(11) {
         let actual = (link.descriptor().report)(link.query).fingerprint;
         assert_eq!(actual, link.fingerprint, "{}?{}", link.lab, link.query);
     }

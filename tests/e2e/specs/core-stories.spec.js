@@ -115,6 +115,7 @@ const STORIES = {
     await story.follow("Compare CP and AP");
     await expectStep(6, "Compare both designs in one partition.");
     await controls.getByRole("radio", { name: "AP", exact: true }).check();
+    await expect(lostCorners).toHaveCount(1);
     await expect(lostCorners).toHaveAccessibleName(stale);
     await expectStep(6, "Compare both designs in one partition.");
   },

@@ -1,5 +1,5 @@
 //! Extracts the text of saved emails (`.eml` and `.mbox`) and of web pages, using `mail-parser` for MIME and
-//! charsets. Its own conversion of HTML joins the lines of `<div>` elements, so [`html`] does that.
+//! charsets. Its own conversion of HTML joins the lines of `<div>` elements, so [`mod@html`] does that.
 //!
 //! The libraries are large, so call [`read_mail`] only from a lazy-loaded chunk.
 

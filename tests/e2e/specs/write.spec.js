@@ -183,7 +183,7 @@ test("homework by link has the teacher's question and starter", async ({ page, c
   await page.getByText("Set it as homework").click();
   await page.getByLabel("What students read").fill("Why does <b>Cleo</b> see the old value?");
   await page.getByLabel("Students start from the program in the editor").check();
-  await page.waitForFunction(() => sessionStorage.getItem("faultline.task-draft.back-in-time")?.includes("program=1"));
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem("faultline.task-draft.back-in-time") ?? "")).toContain("program=1");
   await page.reload();
   await ready(page);
   await page.getByText("Set it as homework").click();

@@ -55,7 +55,7 @@ test("an invalid import is rejected with a reason, and nothing is lost", async (
   await open(page, SETTINGS);
   const before = await kept(page);
   for (const [name, text, why] of [
-    ["photo.csv", "\u0000\u0001PNG", "it begins with"],
+    ["photo.csv", "\u0000\u0001PNG", "This is no text file"],
     ["shopping.csv", "article,price\nmilk,2\n", "it begins with “article,price”"],
     ["tomorrow.csv", "faultline-progress,99\n", "a later Faultline"],
   ]) {

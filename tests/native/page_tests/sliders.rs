@@ -164,6 +164,8 @@ fn play_pauses_only_at_what_the_read_outs_had_not_announced() {
     assert_eq!(n_surprises("w=1&r=2&do=200 partition c1 | r0"), 0, "the fault has nothing to do with it");
     assert!(n_surprises("w=2&r=1&do=200 partition c0 | r2") > 0);
     assert!(n_surprises("w=3&r=1&do=200 crash r2") > 0);
+    assert!(n_surprises("w=3&r=1&do=181 crash r2;240 crash r0") > 0, "a second fault comes before the timeout");
+    assert!(n_surprises("w=3&r=1&do=181 crash r2;380 restart r2") > 0, "the repair comes before the timeout");
 }
 
 #[test]

@@ -7,7 +7,8 @@ use super::prices::{Prices, Situation, Staleness};
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::viz::cluster::actions::is_fault;
 
-/// How many anomalies after a fault are examined. One that it causes comes within a few rounds.
+/// How many anomalies after a fault are examined. One that it causes comes within a few rounds, even if
+/// another move comes first.
 const N_EXAMINED: usize = 8;
 /// From this share on, one more stale read surprises nobody.
 const USUAL_FROM: f64 = 0.5;
@@ -17,24 +18,24 @@ pub fn surprises(config: &QuorumConfig, facts: &RunFacts) -> Vec<Anomaly> {
     let steps = &config.scenario.steps;
     let anomalies = facts.anomalies();
 
-    let mut found = Vec::new();
-    for (nth, step) in steps.iter().enumerate() {
+    let mut found: Vec<&Anomaly> = Vec::new();
+    for step in steps {
         // A run that a slider starts has its faults from time zero.
         if step.at == Tick::ZERO || !is_fault(&step.action) {
             continue;
         }
-        let next_move = steps.get(nth + 1).map_or(Tick(u64::MAX), |next| next.at);
         let later = &anomalies[anomalies.partition_point(|anomaly| anomaly.at <= step.at)..];
-        let mut examined = later.iter().take(N_EXAMINED).take_while(|anomaly| anomaly.at <= next_move).peekable();
-        if examined.peek().is_none() {
+        if later.is_empty() {
             continue;
         }
 
         let Some(before) = Situation::at(config, step.at - Tick::from_micros(1)) else { continue };
         let before = before.estimate();
+        let examined = later.iter().take(N_EXAMINED);
         found.extend(examined.filter(|anomaly| !is_announced(anomaly, &before) && is_due_to_fault(anomaly, facts)));
     }
-    found
+    // Two faults can share an anomaly.
+    anomalies.iter().filter(|anomaly| found.contains(anomaly)).copied().collect()
 }
 
 fn is_announced(anomaly: &Anomaly, prices: &Prices) -> bool {

@@ -155,7 +155,7 @@ mod tests {
                 When R + W > N (1 + 3 > 3), every read overlaps every saved write.
               Background read repair (not enough): It still happens.
                 Read repair updates stale replicas after the read has been answered, so it can help only later reads.
-              Without your cut (works here): No stale read."#]]
+              Without your cut (works here): Ben’s read is not stale."#]]
         .assert_eq(&text);
     }
 

@@ -8,7 +8,7 @@ use faultline::lab_kit::why::{Explained, Question, Subject, explain_query, inqui
 use faultline::labs::{self, LabSpec};
 use faultline::platform::query::encode_query;
 use faultline_model::checks::{WriteOrder, monotonic_reads, stale_read};
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, RunFacts};
+use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, RunFacts, Verdict};
 use faultline_model::history::Command;
 use faultline_model::ids::OpId;
 use faultline_model::{job, prng};
@@ -135,25 +135,27 @@ fn check_changes<C: LabSpec + Explained>() {
                 let needs_refusal = explanation.name == "Refusal" && is_moved;
                 let is_alike = |it: &&Anomaly| it.counts_as(explanation.kind) && (it.is_refused || !needs_refusal);
 
-                // In a script, a fault or a failure is judged by one request.
-                if is_script && (change.notation.starts_with("without ") || explanation.kind.is_failure()) {
+                let comes_back = matches!(change.verdict, Verdict::NotEnough | Verdict::TimingDependent { .. });
+
+                // A script has the same request in every rerun. A setting may move a conflict to another write.
+                let is_about_writes = matches!(explanation.kind, AnomalyKind::LostWrite | AnomalyKind::TwoLeaders);
+                if is_script && (change.notation.starts_with("without ") || !is_about_writes) {
                     let anomaly = systems[system]
                         .anomalies()
                         .iter()
                         .find(|it| (it.kind, it.at) == (explanation.kind, explanation.at));
                     let place = place_of(&systems[system], anomaly.unwrap().op);
                     let recurs = facts.anomalies().iter().filter(is_alike).any(|it| place_of(facts, it.op) == place);
-                    assert_eq!(recurs, !change.verdict.prevents(), "{query}: {}", change.query);
+                    assert_eq!(recurs, comes_back, "{query}: {}", change.query);
                     n_changes += 1;
                     continue;
                 }
-                let occurs = facts.anomalies().iter().any(|anomaly| is_alike(&anomaly));
-                assert!(
-                    occurs != change.verdict.prevents() || !is_first,
-                    "{query}: {} is {:?}",
-                    change.query,
-                    change.verdict
-                );
+
+                // If the request is spared and others are not, the sentence must say so.
+                let is_priced = |anomaly: &Anomaly| change.price.iter().any(|(kind, _)| *kind == anomaly.kind);
+                let is_admitted = |it: &&Anomaly| !comes_back && (is_priced(it) || change.sentence.contains("Even so"));
+                let occurs = facts.anomalies().iter().filter(is_alike).any(|anomaly| !is_admitted(&anomaly));
+                assert!(occurs == comes_back || !is_first, "{query}: {} is {:?}", change.query, change.verdict);
                 n_changes += 1;
             }
         }

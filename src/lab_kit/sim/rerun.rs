@@ -79,18 +79,24 @@ impl<C: SimConfig> Rerun for C {
         })
     }
 
-    fn with_moves_delayed(&self, delay: Tick) -> C {
-        let later = |at: &mut Tick| *at = (*at + delay).min(AT_MAX);
+    fn move_times(&self) -> Vec<Tick> {
+        let Scenario { steps, live, .. } = self.scenario();
+        let steps = steps.iter().filter(|_| self.is_live()).map(|step| step.at);
+        steps.chain(live.changes.iter().map(|change| change.at)).collect()
+    }
+
+    fn with_moves_at(&self, new_time: &dyn Fn(Tick) -> Tick) -> C {
+        let retime = |at: &mut Tick| *at = new_time(*at).min(AT_MAX);
         edited(self, |scenario| {
             // A script's faults are timed to fit its requests, so they stay.
             let is_live = scenario.live.until.is_some();
             if is_live {
                 for step in &mut scenario.steps {
-                    later(&mut step.at);
-                    step.repeat.iter_mut().for_each(|repeat| later(&mut repeat.until));
+                    retime(&mut step.at);
+                    step.repeat.iter_mut().for_each(|repeat| retime(&mut repeat.until));
                 }
             }
-            scenario.live.changes.iter_mut().for_each(|change| later(&mut change.at));
+            scenario.live.changes.iter_mut().for_each(|change| retime(&mut change.at));
         })
     }
 

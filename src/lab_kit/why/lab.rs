@@ -36,8 +36,10 @@ pub trait Rerun: Config {
     fn without_requests_after(&self, _: Tick) -> Self {
         self.clone()
     }
-    /// Delays every move.
-    fn with_moves_delayed(&self, delay: Tick) -> Self;
+    /// Lists the times of the user's moves: faults, repairs and changes of a setting. A script's steps are none.
+    fn move_times(&self) -> Vec<Tick>;
+    /// Gives every move another time. `new_time` must keep their order.
+    fn with_moves_at(&self, new_time: &dyn Fn(Tick) -> Tick) -> Self;
     /// Adds to the seed, if the run has one.
     fn with_seed_offset(&self, offset: u64) -> Self;
     /// Gives a setting a value from time zero on. Returns `None` if the other settings do not allow it.
@@ -100,6 +102,8 @@ pub struct Remedy {
     pub principle: &'static str,
     /// What its theorem promises, without a full stop, if that is less than the absence of the anomaly.
     pub guarantee: Option<&'static str>,
+    /// Whether it is offered against a failure only if no other change does as well.
+    pub is_last_resort: bool,
 }
 
 impl Remedy {
@@ -117,6 +121,14 @@ impl Remedy {
 
     pub fn costing(self, cost: impl Into<String>) -> Remedy {
         Remedy { cost: cost.into(), ..self }
+    }
+
+    pub fn last_resort(self) -> Remedy {
+        Remedy { is_last_resort: true, ..self }
+    }
+
+    pub fn keys(&self) -> impl Iterator<Item = &'static str> {
+        self.settings.iter().map(|(key, _)| *key)
     }
 
     /// Adds a setting that the change needs.
@@ -174,6 +186,9 @@ pub trait Explained: Rerun {
     }
 
     /// Proposes changes, of which the first three are offered. Those that change nothing or repeat another are skipped.
+    ///
+    /// Against a failure, all are tried, and three of those that help are offered. List every setting that might help,
+    /// each with its mildest value first.
     fn remedies(&self, case: &Case) -> Vec<Remedy>;
 
     /// Returns the theorem by which this configuration rules the anomaly out, if one does. It names what it leaves open.

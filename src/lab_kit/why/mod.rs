@@ -17,6 +17,7 @@ mod lab;
 mod milestone;
 mod notice;
 mod notice_view;
+mod offers;
 mod open_inquiry;
 mod page;
 mod panel;
@@ -25,7 +26,9 @@ mod price;
 mod render;
 mod report;
 mod reruns;
+mod runs;
 mod state;
+pub mod timeouts;
 mod words;
 
 pub use self::inquiry::{Inquiry, InquiryStep, Question, Subject, inquire};

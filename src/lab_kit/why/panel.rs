@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_model::explain::Findings;
 use yew::prelude::*;
 
 use super::inquiry::Inquiry;
@@ -58,7 +59,7 @@ fn Panel(props: &PanelProps) -> Html {
     let (words, moves) = match (props.view, reruns, &props.lesson) {
         (InquiryView::Moment(nth), ..) => (moments_so_far(&props.inquiry, nth), moment_buttons(props, nth)),
         (InquiryView::Watch(_), _, Some(taught)) => lesson(props, taught),
-        (_, Some(reruns), _) => (choices(props, reruns, findings), way_out(props, reruns)),
+        (_, Some(reruns), _) => (choices(props, reruns, findings), way_out(props, reruns, findings)),
         (_, None, _) => Default::default(),
     };
     let is_busy = props.view == InquiryView::Changes && findings.is_none();
@@ -141,8 +142,9 @@ fn moment_buttons(props: &PanelProps, nth: usize) -> Vec<Html> {
 }
 
 /// Renders the button that ends an inquiry which has no change to offer.
-fn way_out(props: &PanelProps, reruns: &Reruns) -> Vec<Html> {
-    let is_dead_end = reruns.settings().next().is_none();
+fn way_out(props: &PanelProps, reruns: &Reruns, findings: Option<&Rc<Findings>>) -> Vec<Html> {
+    let is_known = findings.is_some() || reruns.settings().next().is_none();
+    let is_dead_end = is_known && reruns.offers(findings.map(Rc::as_ref)).is_empty();
     Vec::from_iter(is_dead_end.then(|| props.button("primary", "Back to the run", || Press::Leave(true))))
 }
 

@@ -18,7 +18,8 @@ pub const PREVENTION: &str = "What would have prevented it?";
 
 /// Renders the settings to pick from, without their results, and the faults to blame.
 pub fn choices(props: &PanelProps, reruns: &Rc<Reruns>, findings: Option<&Rc<Findings>>) -> Html {
-    let rows: Vec<Html> = reruns.settings().map(|index| choice(props, reruns, index, findings)).collect();
+    let offers = reruns.offers(findings.map(Rc::as_ref));
+    let rows: Vec<Html> = offers.into_iter().map(|index| choice(props, reruns, index, findings)).collect();
     let has_choices = !rows.is_empty();
     let cause = findings.and_then(|findings| words::cause(reruns, findings));
     // That none of the choices helps is for the student to find out.
@@ -61,15 +62,16 @@ fn choice(props: &PanelProps, reruns: &Rc<Reruns>, index: usize, findings: Optio
 
 /// Returns the run that shows a change's verdict, with the unchanged run's results in the same timing.
 fn watched(reruns: &Reruns, index: usize, findings: &Findings) -> Watched {
-    let verdict = findings.outcomes[index].verdict;
-    let timing = verdict.timing();
-    let unchanged = reruns.runs.facts(Trial::new(Variation::Unchanged, timing));
-    let before = unchanged.map(|facts| marks_of_client(&facts, reruns.client)).unwrap_or_default();
+    let outcome = &findings.outcomes[index];
+    let timing = outcome.verdict.timing();
+    let unchanged = reruns.runs.run(Trial::new(Variation::Unchanged, timing));
+    let before = unchanged.map(|run| marks_of_client(&run.facts, reruns.client)).unwrap_or_default();
+    let (from, until) = reruns.replay(index, outcome);
     Watched {
         index,
-        query: reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.from),
-        from: reruns.from,
-        until: reruns.runs.is_live().then(|| reruns.verdict_time(index, verdict)),
+        query: reruns.runs.query(Trial::new(Variation::Candidate(index), timing), Some(from)),
+        from,
+        until: reruns.runs.is_live().then_some(until),
         before: Rc::new(Aside::Before(before)),
         lesson: Rc::new(Lesson::new(reruns, index, findings)),
     }
@@ -79,7 +81,8 @@ fn watched(reruns: &Reruns, index: usize, findings: &Findings) -> Watched {
 pub fn lesson(props: &PanelProps, lesson: &Lesson) -> (Html, Vec<Html>) {
     let grade = words::verdict(lesson.verdict);
     let price = lesson.price.as_ref().map(|price| format!(" {price}.")).unwrap_or_default();
-    let asides = [lesson.trust(), lesson.remark.map(str::to_owned)].into_iter().flatten().collect::<Vec<_>>().join(" ");
+    let asides = [lesson.trust(), lesson.remainder.clone(), lesson.remark.map(str::to_owned)];
+    let asides = asides.into_iter().flatten().collect::<Vec<_>>().join(" ");
 
     let words = html! {
         <div key="watch" class="why-lesson">

@@ -89,7 +89,7 @@ fn explain<C: Explained>(question: &Question<C>) -> Option<Explanation> {
 
     let findings = job::run(reruns.trials());
     let blamed = reruns.blamed(&findings);
-    let listed = reruns.settings().chain(blamed.iter().copied());
+    let listed = reruns.offers(Some(&findings)).into_iter().chain(blamed.iter().copied());
     let term = question.config.term(facts, anomaly).unwrap_or_else(|| wording.term(anomaly));
 
     Some(Explanation {
@@ -147,9 +147,7 @@ fn change(reruns: &Reruns, index: usize, findings: &Findings) -> ChangeReport {
         verdict: outcome.verdict,
         verdict_label: words::verdict(outcome.verdict),
         price: AnomalyKind::ALL.into_iter().map(count).filter(|(_, n)| *n > 0).collect(),
-        query: decode_query(
-            &reruns.runs.query(Trial::new(Variation::Candidate(index), timing), reruns.runs.end(timing)),
-        ),
+        query: decode_query(&reruns.runs.query(Trial::new(Variation::Candidate(index), timing), None)),
         sentence: plain(&lesson.summary()),
         rule: plain(&lesson.rule),
     }

@@ -3,21 +3,20 @@
 use std::rc::Rc;
 
 use faultline_model::explain::{
-    Anomaly, AnomalyKind, Candidate, Cause, Findings, RunFacts, Trial, Trials, Variation, Verdict,
+    Anomaly, AnomalyKind, Candidate, Cause, Findings, Observation, Outcome, Trial, Trials, Variation, Verdict,
 };
-use faultline_model::ids::OpId;
 use faultline_model::tick::Tick;
 
 use super::lab::{Case, Explained, Fault, Remedy};
-use super::words;
+use super::runs::{Original, Runs, TrialRun, TypedRuns};
+use super::{offers, words};
 use crate::lab_kit::page_state::FAULTS_KEY;
 use crate::viz::names::Names;
 
-const SETTINGS_MAX: usize = 3;
+/// The most settings that are offered.
+pub const SETTINGS_MAX: usize = 3;
 /// The most faults that are tested although the explanation does not cite them.
 const UNCITED_MAX: usize = 4;
-/// How much later the moves are in each further timing.
-const TIMING_STEP: Tick = Tick::from_millis(2);
 
 /// A change that is tried: a [`Remedy`], or the removal of a fault.
 pub struct Change {
@@ -36,29 +35,21 @@ pub struct Reruns {
     pub anomaly: Anomaly,
     pub client: u8,
     pub names: Names,
-    /// Says that the anomaly does not occur, without a full stop.
-    pub absence: String,
+    /// Says that the request in question is spared, without a full stop.
+    pub relief: String,
+    /// Says that no request has such an anomaly, likewise.
+    pub absence: &'static str,
     /// Says why the anomaly needs no fault, in case it turns out not to.
     pub inherent_cause: Option<String>,
-    /// Where the replay of a change starts.
-    pub from: Tick,
     pub changes: Vec<Change>,
     pub has_untested_faults: bool,
     pub runs: Rc<dyn Runs>,
-    /// Anomalies count from this time on.
+    /// Where the replay of a change starts, unless its request begins earlier.
+    from: Tick,
+    /// The anomalies of other requests count from this time on.
     since: Tick,
-    /// How many requests the client had made before that of the anomaly.
-    n_earlier_requests: usize,
-}
-
-/// The runs of all trials.
-pub trait Runs {
-    fn is_live(&self) -> bool;
-    /// Returns where a live run ends in a timing.
-    fn end(&self, timing: u8) -> Tick;
-    fn facts(&self, trial: Trial) -> Option<Rc<RunFacts>>;
-    /// Returns the query of a trial's run, paused at a time.
-    fn query(&self, trial: Trial, at: Tick) -> String;
+    /// Whether the anomaly is between two writes, either of which may be hit.
+    is_between_writes: bool,
 }
 
 impl Change {
@@ -88,6 +79,7 @@ impl Reruns {
         base.clear_fingerprint();
 
         let mut tried = settings(&base, case, locked);
+        let n_settings = tried.len();
         let trimmed = without_later_faults(&base, &anomaly, system);
         let has_later_faults = trimmed.is_none();
         let trimmed = trimmed.unwrap_or_else(|| base.clone());
@@ -95,27 +87,38 @@ impl Reruns {
         tried.extend(removals);
         let (changes, changed) = tried.into_iter().unzip();
 
-        let end = anomaly.at + base.horizon();
-        let runs =
-            TypedRuns { end, base, trimmed, changed, system, are_moves_fixed, is_seed_fixed: locked.contains(&"seed") };
+        let original = Original::new(case);
+        let is_seed_fixed = locked.contains(&"seed");
+        let runs = TypedRuns { original, base, trimmed, changed, n_settings, system, are_moves_fixed, is_seed_fixed };
         Reruns {
             anomaly,
             client: case.operation().client,
             names: config.names_in_picture(),
-            absence: words::absence(case, config.names_in_picture(), config.is_live()),
+            relief: words::relief(case, config.names_in_picture()),
+            absence: words::absence(case),
             inherent_cause: config.inherent_cause(case),
             from: if config.is_live() { first_cause(case) } else { Tick::ZERO },
             changes,
             has_untested_faults: has_older_faults || has_later_faults,
             runs: Rc::new(runs),
             since: since(case),
-            n_earlier_requests: n_earlier_requests(case.facts, anomaly.op),
+            is_between_writes: anomaly.kind == AnomalyKind::TwoLeaders
+                || anomaly.kind == AnomalyKind::LostWrite && case.has_conflict(),
         }
     }
 
     /// Returns the indices of the changes that alter settings.
     pub fn settings(&self) -> impl Iterator<Item = usize> {
         (0..self.changes.len()).filter(|index| self.changes[*index].candidate != Candidate::Removal)
+    }
+
+    /// Returns the indices of the settings to offer. Against a failure, they are known only with the `findings`.
+    pub fn offers(&self, findings: Option<&Findings>) -> Vec<usize> {
+        if !self.anomaly.kind.is_failure() {
+            return self.settings().collect();
+        }
+        let settings = &self.changes[..self.settings().count()];
+        findings.map(|findings| offers::against_failure(settings, &findings.outcomes)).unwrap_or_default()
     }
 
     /// Returns the indices of the changes that remove a fault to blame. Of the necessary faults, those are the ones that
@@ -126,67 +129,62 @@ impl Reruns {
         if cited.is_empty() { necessary.clone() } else { cited }
     }
 
-    /// Returns when the replay of a change shows its verdict: at the anomaly if that comes back, and otherwise at the
-    /// client's last result.
-    pub fn verdict_time(&self, index: usize, verdict: Verdict) -> Tick {
-        let end = self.runs.end(verdict.timing());
-        let trial = Trial::new(Variation::Candidate(index), verdict.timing());
-        let Some(facts) = self.runs.facts(trial) else {
-            return end;
-        };
+    /// Returns where the replay of a change starts, and when it shows its verdict: at the anomaly if that comes back, at
+    /// a worse one, and otherwise at the client's last result.
+    pub fn replay(&self, index: usize, outcome: &Outcome) -> (Tick, Tick) {
+        let trial = Trial::new(Variation::Candidate(index), outcome.verdict.timing());
+        let Some(run) = self.runs.run(trial) else { return (self.from, self.anomaly.at) };
+        let from = run.op.map_or(self.from, |op| self.from.min(run.facts.operation(op).invoked));
 
-        let is_recurrence =
-            |other: &&Anomaly| other.counts_as(self.anomaly.kind) && other.at >= self.since.max(self.from);
-        let recurrence = self.counted(&facts, trial).iter().find(is_recurrence).map(|other| other.at);
-        let own_requests = facts.operations().iter().filter(|request| request.client == self.client);
+        let recurrence = self.recurrences(&run, trial).find(|other| other.at >= from);
+        let is_worse =
+            |other: &&Anomaly| outcome.verdict == Verdict::Worse && other.kind.is_worse_than(self.anomaly.kind);
+        let shown = recurrence.or(outcome.price.iter().find(is_worse)).map(|other| other.at);
+
+        let own_requests = run.facts.operations().iter().filter(|request| request.client == self.client);
         let last_result = own_requests.filter_map(|request| request.returned).max();
-        recurrence.or(last_result).filter(|at| *at > self.from).unwrap_or(end)
+        (from, shown.or(last_result).filter(|at| *at > from).unwrap_or(run.end))
     }
 
     /// Returns the job that tries every change.
-    pub fn trials(self: &Rc<Self>) -> Trials<impl FnMut(Trial) -> Vec<Anomaly> + use<>> {
+    pub fn trials(self: &Rc<Self>) -> Trials<impl FnMut(Trial) -> Observation + use<>> {
         let candidates = self.changes.iter().map(|change| change.candidate).collect();
         let reruns = self.clone();
-        let rerun =
-            move |trial| reruns.runs.facts(trial).map(|facts| reruns.counted(&facts, trial)).unwrap_or_default();
-        Trials::new(self.anomaly.kind, self.since, candidates, rerun)
+        Trials::new(self.anomaly.kind, candidates, move |trial| reruns.observe(trial))
     }
 
-    /// Returns the anomalies that count in a trial.
-    fn counted(&self, facts: &RunFacts, trial: Trial) -> Vec<Anomaly> {
-        let mut anomalies = facts.anomalies().to_vec();
+    fn observe(&self, trial: Trial) -> Observation {
+        let Some(run) = self.runs.run(trial) else { return Observation::default() };
+        let request = run.op.map(|op| run.facts.operation(op));
 
+        let is_unanswered = self.anomaly.kind.is_failure() && request.is_none_or(|request| request.returned.is_none());
+        let recurs = is_unanswered || self.recurrences(&run, trial).next().is_some();
+        let counted = run.facts.anomalies().iter().filter(|other| other.at >= self.since || Some(other.op) == run.op);
+        Observation { recurs, op: run.op, anomalies: counted.copied().collect() }
+    }
+
+    /// Returns the anomalies of a trial's run that count as a return of the one in question.
+    fn recurrences<'a>(&'a self, run: &'a TrialRun, trial: Trial) -> impl Iterator<Item = &'a Anomaly> {
         let removes_faults = match trial.variation {
             Variation::Candidate(index) => self.changes[index].candidate == Candidate::Removal,
             variation => variation == Variation::WithoutFaults,
         };
-        let is_of_kind = |other: &Anomaly| other.counts_as(self.anomaly.kind);
-
-        // A script makes the same requests in every rerun, so a fault or a failure is judged by the one in question.
-        if !self.runs.is_live() && (removes_faults || self.anomaly.kind.is_failure()) {
-            anomalies.retain(|other| !is_of_kind(other) || self.is_in_question(facts, other));
-        }
         // In another timing, a crash can hit a request in flight. That timeout is no return of a refusal.
-        if self.anomaly.is_refused && (removes_faults || trial.timing > 0) {
-            anomalies.retain(|other| !is_of_kind(other) || other.is_refused);
-        }
-        anomalies
+        let needs_refusal = self.anomaly.is_refused && (removes_faults || trial.timing > 0);
+        let is_about_request = self.runs.is_about_request(trial);
+
+        let is_alike =
+            move |other: &&Anomaly| other.counts_as(self.anomaly.kind) && (other.is_refused || !needs_refusal);
+        let counts = move |other: &&Anomaly| {
+            if is_about_request { self.is_in_question(run, other) } else { other.at >= self.since }
+        };
+        run.facts.anomalies().iter().filter(is_alike).filter(counts)
     }
 
-    fn is_in_question(&self, facts: &RunFacts, other: &Anomaly) -> bool {
-        let request = facts.operation(other.op);
-        match self.anomaly.kind {
-            // Which of two writes is hit depends on the timing.
-            AnomalyKind::LostWrite | AnomalyKind::TwoLeaders => request.invoked <= self.anomaly.at,
-            _ => request.client == self.client && n_earlier_requests(facts, other.op) == self.n_earlier_requests,
-        }
+    fn is_in_question(&self, run: &TrialRun, other: &Anomaly) -> bool {
+        let is_begun = run.facts.operation(other.op).invoked <= run.anomaly_at;
+        Some(other.op) == run.op || self.is_between_writes && is_begun && other.at >= self.since
     }
-}
-
-/// Returns how many requests a client had made before this one.
-fn n_earlier_requests(facts: &RunFacts, op: OpId) -> usize {
-    let client = facts.operation(op).client;
-    facts.operations()[..op.0 as usize].iter().filter(|earlier| earlier.client == client).count()
 }
 
 /// Returns the earliest time of a case's moments and their requests.
@@ -217,13 +215,15 @@ fn settings<C: Explained>(base: &C, case: &Case, locked: &[&str]) -> Vec<(Change
         let settings = &remedy.settings;
         let changed = settings.iter().try_fold(base.clone(), |config, (key, value)| config.with_setting(key, value));
         let Some(changed) = changed else { continue };
-        let is_locked = |key: &&str| settings.iter().any(|(own, _)| own == key) || changed.evades_lock(base, key);
+        let is_locked = |key: &&str| remedy.keys().any(|own| own == *key) || changed.evades_lock(base, key);
         if locked.iter().any(is_locked) || changed == *base || tried.iter().any(|(_, other)| *other == changed) {
             continue;
         }
         tried.push((Change::setting(remedy, changed.theorem(case)), changed));
     }
-    tried.truncate(SETTINGS_MAX);
+    if !case.anomaly.kind.is_failure() {
+        tried.truncate(SETTINGS_MAX);
+    }
     tried
 }
 
@@ -258,57 +258,4 @@ fn without_later_faults<C: Explained>(base: &C, anomaly: &Anomaly, system: usize
     let systems = trimmed.paused_at(anomaly.at + base.horizon()).facts();
     let is_still_lost = systems.get(system).is_some_and(|facts| facts.loss_of(anomaly.op).is_some());
     is_still_lost.then_some(trimmed)
-}
-
-struct TypedRuns<C> {
-    base: C,
-    /// The run without what followed the anomaly, in which its cause is looked for.
-    trimmed: C,
-    /// One for each change.
-    changed: Vec<C>,
-    system: usize,
-    end: Tick,
-    are_moves_fixed: bool,
-    is_seed_fixed: bool,
-}
-
-impl<C: Explained> TypedRuns<C> {
-    fn config(&self, Trial { variation, timing, .. }: Trial) -> C {
-        let mut config = match variation {
-            Variation::Candidate(index) => self.changed[index].clone(),
-            Variation::WithoutFaults => self.trimmed.without_faults(),
-            _ => self.base.clone(),
-        };
-        if !self.are_moves_fixed {
-            config = config.with_moves_delayed(delay(timing));
-        }
-        if !self.is_seed_fixed {
-            config = config.with_seed_offset(timing.into());
-        }
-        config
-    }
-}
-
-fn delay(timing: u8) -> Tick {
-    Tick(TIMING_STEP.0 * u64::from(timing))
-}
-
-impl<C: Explained> Runs for TypedRuns<C> {
-    fn is_live(&self) -> bool {
-        self.base.is_live()
-    }
-
-    fn end(&self, timing: u8) -> Tick {
-        self.end + delay(timing)
-    }
-
-    fn facts(&self, trial: Trial) -> Option<Rc<RunFacts>> {
-        let systems = self.config(trial).paused_at(self.end(trial.timing)).facts();
-        // A change may leave only one of the systems on screen.
-        systems.get(self.system).or(systems.first()).cloned()
-    }
-
-    fn query(&self, trial: Trial, at: Tick) -> String {
-        self.config(trial).paused_at(at).to_query()
-    }
 }

@@ -1,8 +1,6 @@
 //! The sentences about changes: what each one teaches, and the faults to blame.
 
-use faultline_model::explain::{
-    Anomaly, AnomalyKind, Candidate, Cause, Findings, N_TIMINGS, Outcome, Trial, Variation, Verdict,
-};
+use faultline_model::explain::{Anomaly, AnomalyKind, Cause, Findings, N_TIMINGS, Trial, Variation, Verdict};
 
 use faultline_model::ids::Endpoint;
 
@@ -26,31 +24,36 @@ pub struct Lesson {
     pub result: String,
     /// The theorem, or else what the change does in general.
     pub rule: String,
-    /// A clause, if the change prevents the anomaly.
+    /// A clause, if the anomaly never comes back.
     pub price: Option<String>,
+    /// A sentence about the other requests that still have such an anomaly.
+    pub remainder: Option<String>,
     pub remark: Option<&'static str>,
 }
 
 impl Lesson {
-    /// Words the outcome of the change with this index. It reruns that change once.
+    /// Words the outcome of the change with this index. It may rerun that change.
     pub fn new(reruns: &Reruns, index: usize, findings: &Findings) -> Lesson {
         let change = &reruns.changes[index];
         let outcome = &findings.outcomes[index];
         let verdict = outcome.verdict;
+        let last_trial = Trial::new(Variation::Candidate(index), N_TIMINGS);
         let result = match verdict {
             Verdict::NotEnough => "It still happens".to_owned(),
             Verdict::TimingDependent { recurs, .. } => {
                 format!("It comes back in {recurs} of {N_TIMINGS} other timings")
             }
-            // In a script, a fault is judged by the one request. Others may still go wrong without it.
-            _ if change.candidate == Candidate::Removal && !reruns.runs.is_live() => "It does not happen".to_owned(),
-            Verdict::Guaranteed => change.remedy.guarantee.unwrap_or(&reruns.absence).to_owned(),
-            _ => reruns.absence.clone(),
+            Verdict::Guaranteed => change.remedy.guarantee.unwrap_or(reruns.absence).to_owned(),
+            _ if reruns.runs.is_about_request(last_trial) || !outcome.remaining.is_empty() => reruns.relief.clone(),
+            _ => reruns.absence.to_owned(),
         };
         let theorem = change.theorem.clone().filter(|_| verdict == Verdict::Guaranteed);
 
         let cost = || (!change.remedy.cost.is_empty()).then(|| change.remedy.cost.clone());
-        let price = if verdict.prevents() { harm(reruns, index, outcome).or_else(cost) } else { None };
+        let is_spared = verdict.prevents() || verdict == Verdict::Worse;
+        let price = if is_spared { harm(reruns, index, &outcome.price).or_else(cost) } else { None };
+        let mut remaining = outcome.remaining.clone();
+        remaining.retain(|anomaly| is_spared && !outcome.price.contains(anomaly));
         let has_failed_writes = outcome.price.iter().any(|anomaly| anomaly.kind == AnomalyKind::FailedWrite);
         let hides_staleness = verdict.prevents() && has_failed_writes && reruns.anomaly.kind == AnomalyKind::StaleRead;
 
@@ -61,16 +64,16 @@ impl Lesson {
             result,
             rule: theorem.unwrap_or_else(|| change.remedy.principle.to_owned()),
             price,
+            remainder: harm(reruns, index, &remaining).map(|clause| format!("Even so, {clause}.")),
             remark: if hides_staleness { Some(NEVER_SAVED) } else { no_remedy(reruns, findings) },
         }
     }
 
     /// Says what the change achieves, and at what price.
     pub fn summary(&self) -> String {
-        match &self.price {
-            Some(price) => format!("{}, but {price}.", self.result),
-            None => format!("{}.", self.result),
-        }
+        let price = self.price.as_ref().map(|price| format!(", but {price}")).unwrap_or_default();
+        let remainder = self.remainder.as_ref().map(|remainder| format!(" {remainder}")).unwrap_or_default();
+        format!("{}{price}.{remainder}", self.result)
     }
 
     /// Says what the reruns showed, unless a theorem says more.
@@ -86,32 +89,46 @@ impl Lesson {
     }
 }
 
-fn harm(reruns: &Reruns, index: usize, outcome: &Outcome) -> Option<String> {
-    if outcome.price.is_empty() {
+/// Words some anomalies of a change's rerun, as a clause.
+fn harm(reruns: &Reruns, index: usize, anomalies: &[Anomaly]) -> Option<String> {
+    if anomalies.is_empty() {
         return None;
     }
-    let facts = reruns.runs.facts(Trial::new(Variation::Candidate(index), 0))?;
-    price::harm(&Wording { facts: &facts, names: reruns.names, is_live: reruns.runs.is_live() }, &outcome.price)
+    let facts = reruns.runs.run(Trial::new(Variation::Candidate(index), 0))?.facts;
+    price::harm(&Wording { facts: &facts, names: reruns.names, is_live: reruns.runs.is_live() }, anomalies)
 }
 
 pub fn verdict(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Guaranteed => "Guaranteed",
         Verdict::Held => "Works here",
+        Verdict::Worse => "Makes it worse",
         Verdict::TimingDependent { .. } => "Only by luck",
         _ => "Not enough",
     }
 }
 
-/// Says that a case does not occur, in words that are no wider than the theorems about it.
-pub fn absence(case: &Case, names: Names, is_live: bool) -> String {
-    let Anomaly { kind, is_refused, .. } = *case.anomaly;
-    if kind.is_failure() && !is_live {
-        let client = names.name(Endpoint::Client(case.operation().client));
-        return format!("{client}’s {} is answered", if kind == AnomalyKind::FailedRead { "read" } else { "write" });
-    }
+/// Says that a case's request is spared.
+pub fn relief(case: &Case, names: Names) -> String {
+    let request = case.operation();
+    let outcome = match case.anomaly.kind {
+        AnomalyKind::LostWrite => "is not lost",
+        AnomalyKind::TwoLeaders => "meets no split brain",
+        AnomalyKind::StaleRead => "is not stale",
+        AnomalyKind::NonMonotonicRead => "does not go back",
+        AnomalyKind::Conflict => "returns no siblings",
+        _ if case.anomaly.is_refused => "is not refused",
+        _ => "is answered",
+    };
+    let is_write =
+        matches!(case.anomaly.kind, AnomalyKind::LostWrite | AnomalyKind::TwoLeaders | AnomalyKind::FailedWrite);
+    let client = names.name(Endpoint::Client(request.client));
+    format!("{client}’s {} {outcome}", if is_write { "write" } else { "read" })
+}
 
-    let absence = match kind {
+/// Says that a case does not occur, in words that are no wider than the theorems about it.
+pub fn absence(case: &Case) -> &'static str {
+    match case.anomaly.kind {
         AnomalyKind::LostWrite if conflicts::has_wrong_order(case) => "No write loses to one that it had seen",
         AnomalyKind::LostWrite if case.has_conflict() => "No conflict loses a write",
         AnomalyKind::LostWrite => "No lost write",
@@ -119,12 +136,8 @@ pub fn absence(case: &Case, names: Names, is_live: bool) -> String {
         AnomalyKind::StaleRead => "No stale read",
         AnomalyKind::NonMonotonicRead => "No read goes back",
         AnomalyKind::Conflict => "No siblings",
-        AnomalyKind::FailedWrite if is_refused => "No write is refused",
-        AnomalyKind::FailedWrite => "No write times out",
-        _ if is_refused => "No read is refused",
-        _ => "No read times out",
-    };
-    absence.to_owned()
+        _ => "No request fails",
+    }
 }
 
 /// Says which faults are to blame. Returns `None` if that is not known, because some were not tested.
@@ -146,9 +159,15 @@ pub fn cause(reruns: &Reruns, findings: &Findings) -> Option<String> {
 
 /// Says that no setting helps, if that is so.
 pub fn no_remedy(reruns: &Reruns, findings: &Findings) -> Option<&'static str> {
-    if reruns.settings().next().is_none() {
-        return Some("No single setting that you can change here is known to prevent it.");
+    let offers = reruns.offers(Some(findings));
+    let verdicts = || offers.iter().map(|index| findings.outcomes[*index].verdict);
+    if offers.is_empty() {
+        Some("No single setting that you can change here is known to prevent it.")
+    } else if verdicts().any(Verdict::prevents) {
+        None
+    } else if verdicts().any(|verdict| verdict == Verdict::Worse) {
+        Some("None of these settings prevents it without doing more harm.")
+    } else {
+        Some("None of these settings is enough by itself.")
     }
-    let prevents = |index: usize| findings.outcomes[index].verdict.prevents();
-    (!reruns.settings().any(prevents)).then_some("None of these settings is enough by itself.")
 }

@@ -21,7 +21,7 @@ use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing, s
 use crate::platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
 const NODES_MIN: u8 = 2;
-const NODES_MAX: u8 = 7;
+pub const NODES_MAX: u8 = 7;
 /// The numbers of servers that the control offers.
 pub const NODE_CHOICES: [&str; 6] = ["2", "3", "4", "5", "6", "7"];
 /// The number of servers in a live run, and the default in a finite scenario.

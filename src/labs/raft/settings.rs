@@ -16,7 +16,7 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_param};
 
-const SERVERS_MAX: u8 = 7;
+pub const SERVERS_MAX: u8 = 7;
 const CLIENT_TIMEOUT: Tick = Tick::from_millis(500);
 /// The default scenario: the leader crashes, and a server with an outdated log campaigns first.
 pub const STEPS: &str = "0 write c0 r0 x=1;20 write c0 r0 x=2;45 partition r0 | r2;50 write c0 r0 x=3;70 crash r0;\
@@ -41,7 +41,8 @@ pub const EXAMPLES: &[(&str, &str)] = &[
 ];
 
 /// Minimum and maximum heartbeat interval. The maximum also bounds the election timeout settings.
-const HEARTBEAT_RANGE: (Tick, Tick) = (Tick::from_millis(5), Tick::from_secs(10));
+pub const HEARTBEAT_RANGE: (Tick, Tick) = (Tick::from_millis(5), Tick::from_secs(10));
+pub const ELECTION_TIMEOUT_MIN: Tick = Tick::from_millis(10);
 
 const BYSTANDER: Choices<Option<u8>> = &[("none", None), ("r0", Some(0)), ("r1", Some(1)), ("r2", Some(2))];
 
@@ -250,7 +251,7 @@ impl Config for RaftConfig {
         row(
             "wait",
             strings::ELECTION_TIMEOUT,
-            &DurationSetting { lens: lens!(election_timeout), min: Tick::from_millis(10), max: HEARTBEAT_RANGE.1 },
+            &DurationSetting { lens: lens!(election_timeout), min: ELECTION_TIMEOUT_MIN, max: HEARTBEAT_RANGE.1 },
         ),
         row(
             "spread",

@@ -16,7 +16,7 @@ use crate::lab_kit::sim::live_params;
 use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
-const FOLLOWERS_MAX: u8 = 5;
+pub const FOLLOWERS_MAX: u8 = 5;
 pub const CLIENT_TIMEOUT: Tick = Tick::from_millis(100);
 /// The default scenario: a stale read, a fresh read and a leader crash.
 pub const STEPS: &str = "0 write c0 x=1;30 write c0 x=2;36 read c1 x;60 read c2 x;80 crash r0;150 write c1 x=3;\

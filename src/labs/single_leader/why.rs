@@ -3,14 +3,15 @@
 use std::rc::Rc;
 
 use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, Reason, RunFacts, Shortfall};
-use faultline_model::protocols::single_leader::{ProducerAcks, Reads};
+use faultline_model::protocols::single_leader::{Failover, ProducerAcks, Reads};
 use faultline_model::scenario::ms;
 use faultline_model::tick::Tick;
 
 use super::live;
-use super::settings::LeaderConfig;
+use super::settings::{FOLLOWERS_MAX, LeaderConfig};
 use crate::lab_kit::live::{LiveViewModel, Participant, live_facts, participant_name};
 use crate::lab_kit::sim::live_params::phases;
+use crate::lab_kit::why::timeouts::{better_network, more_servers, other_server, round_trip};
 use crate::lab_kit::why::{Case, Explained, Milestone, Remedy, Rerun};
 use crate::ui::format::pluralise;
 use crate::viz::cluster::labels::{self, Term};
@@ -20,8 +21,6 @@ const LEADER_READS: &str =
 const WAITING_READS: &str = "A follower that waits for what its client has seen gives read-your-writes and monotonic \
                              reads. It can still miss another client’s write.";
 const EVERY_FOLLOWER: &str = "A follower is sure to have an acknowledged write only if the leader waits for it.";
-const FAILOVER: &str = "A failover replaces a leader that has gone silent. Requests fail until the election is over.";
-const FEWER_FOLLOWERS: &str = "A write succeeds only if the followers that it waits for can be reached.";
 const MORE_COPIES: &str = "A write is sure to survive a failover only if every server that can be elected has it.";
 const CLEAN_ELECTION: &str =
     "With acks=all, every in-sync replica has each saved write, and only one of those is elected.";
@@ -30,8 +29,20 @@ const ONE_ACKNOWLEDGER: &str = "An old leader that waits for followers cannot ac
 const MAJORITY: &str = "Only one side of a partition can have a majority, so only one can elect a leader.";
 const FENCING: &str =
     "Fencing deposes an old leader once it hears of the new one. Until then, it still accepts writes.";
+
+const FAILOVER: &str = "A failover replaces a leader that has gone silent. Requests fail until the election is over.";
+const PATIENCE: &str = "A follower that suspects a healthy leader starts an election, and requests fail during it.";
+const ANY_ELECTION: &str = "Without a majority, any servers that can reach each other may elect a leader.";
+const CONTROLLER: &str = "Kafka’s controller elects any in-sync replica, so a failover needs no majority.";
+const FEWER_FOLLOWERS: &str = "A write succeeds only if the followers that it waits for can be reached.";
 const SHORTER_LAG: &str = "A write waits for a silent follower until the lag limit drops it from the in-sync set. The \
                            limit must therefore be shorter than the client’s timeout.";
+const OWN_COPY: &str = "A server that answers from its own copy waits for no other server.";
+const AT_LEADER: &str = "A read at the leader depends on no follower.";
+const LESS_WORK: &str = "A request waits until the servers have processed the writes that it depends on.";
+
+/// The heartbeat interval of a fast failover.
+const FAST_PING: Tick = Tick::from_millis(5);
 
 impl Explained for LeaderConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
@@ -75,12 +86,7 @@ impl Explained for LeaderConfig {
                     wait.meaning("A follower first gets what its client has seen").costing("a read may have to wait"),
                 ]
             }
-            _ if !self.has_failover && has_lost_its_leader(case) => {
-                let failover = Remedy::new("failover", "on", "Failover", FAILOVER);
-                vec![failover.meaning("A follower takes over").costing("a failover can lose writes")]
-            }
-            AnomalyKind::FailedWrite => self.availability_remedies(case, acks),
-            _ => Vec::new(),
+            _ => failure_remedies(self, case, acks),
         }
     }
 
@@ -173,27 +179,6 @@ impl LeaderConfig {
     /// Iterates over the numbers of followers that are worth waiting for, if a write now waits for `acks`.
     fn acks_to_try(&self, acks: u8) -> impl Iterator<Item = u8> {
         [self.majority_acks(), self.followers, acks + 1].into_iter().filter(move |more| *more >= acks)
-    }
-
-    /// Returns the changes after which a write waits for less, if it now waits for `acks` followers.
-    fn availability_remedies(&self, case: &Case, acks: u8) -> Vec<Remedy> {
-        let mut remedies = Vec::new();
-        let write = case.operation();
-        let client_timeout = write.returned.unwrap_or(write.invoked) - write.invoked;
-        let lag = Tick::from_millis((client_timeout.0 / 3 / Tick::MILLISECOND.0).max(1));
-        if waits_for_in_sync_set(case) && lag < self.max_lag {
-            let shorter = Remedy::new("maxlag", lag.compact(), "A shorter lag limit", SHORTER_LAG);
-            let shorter = shorter.meaning(format!("Drop a follower after {}\u{a0}ms", ms(lag)));
-            remedies.push(shorter.costing("a follower that is only slow is dropped too"));
-        }
-        let lacks_followers = |fact: &Fact| {
-            matches!(fact, Fact::Failed { shortfall: Shortfall::TooFewReplies | Shortfall::Unreachable, .. })
-        };
-        if acks > 0 && case.fact_list().any(lacks_followers) {
-            let fewer = self.waiting_for(acks - 1).costing("a crash can lose more");
-            remedies.push(Remedy { principle: FEWER_FOLLOWERS, ..fewer });
-        }
-        remedies
     }
 
     fn failover_rule(&self) -> &'static str {
@@ -294,4 +279,110 @@ fn election_remedies() -> Vec<Remedy> {
         .meaning("Servers reject an older term")
         .costing("every message carries a term");
     vec![majority, fencing]
+}
+
+/// Proposes changes for a failure, if a write now waits for `acks` followers.
+fn failure_remedies(config: &LeaderConfig, case: &Case, acks: u8) -> Vec<Remedy> {
+    let is_write = case.anomaly.kind == AnomalyKind::FailedWrite;
+    let mut remedies = if is_write { waiting_less(config, case, acks) } else { reading_elsewhere(config) };
+    remedies.extend(failovers(config));
+
+    if !config.is_live() {
+        remedies.extend([
+            other_server("stay", "Switch servers", "A client leaves a server that has failed"),
+            other_server("turn", "Ask in turn", "A client asks each server in turn"),
+            other_server("own", "Ask one server", "A client stays with its own server"),
+        ]);
+    }
+
+    let service = Remedy::new("service", "0s", "A faster leader", LESS_WORK).meaning("A write takes no service time");
+    let lag = Remedy::new("lag", "0s", "Faster followers", LESS_WORK).meaning("An entry is applied at once");
+    remedies.extend([service, lag].map(|faster| faster.costing("it takes faster machines").last_resort()));
+
+    let larger = more_servers(config.followers + 1, FOLLOWERS_MAX + 1, |size| ("followers", size - 1));
+    remedies.extend(larger.into_iter().map(Remedy::last_resort));
+    if config.kafka.is_none() && config.failover.majority {
+        remedies.extend(["all", "1"].map(controller));
+    }
+    remedies.extend(better_network(config.latency));
+    remedies
+}
+
+/// Returns the changes after which a write waits for less.
+fn waiting_less(config: &LeaderConfig, case: &Case, acks: u8) -> Vec<Remedy> {
+    let mut remedies = Vec::new();
+
+    let write = case.operation();
+    let client_timeout = write.returned.unwrap_or(write.invoked) - write.invoked;
+    let lag = Tick::from_millis((client_timeout.0 / 3 / Tick::MILLISECOND.0).max(1));
+    if waits_for_in_sync_set(case) && lag < config.max_lag {
+        let shorter = Remedy::new("maxlag", lag.compact(), "A shorter lag limit", SHORTER_LAG);
+        let shorter = shorter.meaning(format!("Drop a follower after {}\u{a0}ms", ms(lag)));
+        remedies.push(shorter.costing("a follower that is only slow is dropped too"));
+    }
+
+    let mut fewer: Vec<Remedy> = (0..acks).rev().map(|fewer| config.waiting_for(fewer)).collect();
+    if config.kafka == Some(ProducerAcks::All) {
+        fewer.push(Remedy::new("kafka", "1", "acks=1", FEWER_FOLLOWERS).meaning("Wait for the leader alone"));
+    }
+    let priced = |remedy| Remedy { principle: FEWER_FOLLOWERS, ..remedy }.costing("a crash can lose more");
+    remedies.extend(fewer.into_iter().map(priced));
+    remedies
+}
+
+/// Returns the changes after which another server answers a read, or its server waits for less.
+fn reading_elsewhere(config: &LeaderConfig) -> Vec<Remedy> {
+    let any =
+        Remedy::new("reads", "any", "Read from any server", OWN_COPY).meaning("A server answers from its own copy");
+    let mut remedies = vec![any.costing("a read can be stale")];
+
+    let key = if config.is_live() { "reader" } else { "reads" };
+    let leader = Remedy::new(key, "leader", "Read from the leader", AT_LEADER).meaning("Followers only keep copies");
+    remedies.push(leader.costing("the leader serves every read"));
+
+    if config.is_live() {
+        let follower = Remedy::new("reader", "follower", "Read from a follower", OWN_COPY);
+        remedies.push(follower.meaning("Ben asks the last server").costing("a read can be stale"));
+    }
+    remedies
+}
+
+/// Returns the changes to whether and when a follower takes over.
+fn failovers(config: &LeaderConfig) -> Vec<Remedy> {
+    if !config.has_failover {
+        let failover = Remedy::new("failover", "on", "Failover", FAILOVER);
+        return vec![failover.meaning("A follower takes over").costing("a failover can lose writes")];
+    }
+
+    let Failover { ping, timeout, startup, .. } = config.failover;
+    let shortest = round_trip(config.latency) + Tick::MILLISECOND;
+    let mut faster = Remedy::new("timeout", timeout.min(shortest).compact(), "A faster failover", FAILOVER)
+        .meaning("A follower takes over sooner")
+        .costing("a leader that is only slow is replaced too");
+    if ping > FAST_PING {
+        faster = faster.and("ping", FAST_PING.compact());
+    }
+    if startup > Tick::ZERO {
+        faster = faster.and("standby", "hot");
+    }
+
+    let longer = Tick(4 * timeout.max(shortest).0);
+    let slower = Remedy::new("timeout", longer.compact(), "A longer failover timeout", PATIENCE)
+        .meaning(format!("Suspect the leader after {}\u{a0}ms", ms(longer)))
+        .costing("a leader that has failed is replaced later");
+    let minority = Remedy::new("majority", "off", "Elections without a majority", ANY_ELECTION)
+        .meaning("The servers that are left elect a leader")
+        .costing("a partition can cause a split brain");
+    let never = Remedy::new("failover", "off", "No failover", PATIENCE)
+        .meaning("The leader is never replaced")
+        .costing("nobody can write while the leader is down");
+    vec![faster, slower, minority, never.last_resort()]
+}
+
+/// Returns the change to Kafka's replication, with this value of its `acks`.
+fn controller(acks: &str) -> Remedy {
+    Remedy::new("kafka", acks, format!("Kafka with acks={acks}"), CONTROLLER)
+        .meaning("A controller elects the leader")
+        .costing("every failover depends on the controller")
+        .last_resort()
 }

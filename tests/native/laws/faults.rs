@@ -58,7 +58,7 @@ fn request(value: u32, rng: &mut SimRng) -> String {
     if rng.random_bool(0.5) { format!("write c{client} x={value}") } else { format!("read c{client} x") }
 }
 
-fn fault_and_repair(n_servers: u8, rng: &mut SimRng) -> (String, String) {
+pub fn fault_and_repair(n_servers: u8, rng: &mut SimRng) -> (String, String) {
     let server = rng.random_range(0..n_servers);
     let mut ends: Vec<String> = (0..n_servers).map(|it| format!("r{it}")).chain(["c0".into(), "c1".into()]).collect();
     ends.shuffle(rng);

@@ -94,7 +94,8 @@ impl<C: Config> Generator<C> {
         }
     }
 
-    fn values(&self, row: &Setting<C>, config: &C, rng: &mut SimRng) -> Vec<String> {
+    /// Returns values to try for a setting. It may reject some of them.
+    pub fn values(&self, row: &Setting<C>, config: &C, rng: &mut SimRng) -> Vec<String> {
         let control = row.value.control(config);
         if let Some(offered) = offered_values(&control).filter(|offered| !offered.is_empty()) {
             return offered;

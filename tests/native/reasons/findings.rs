@@ -1,6 +1,6 @@
 //! Runs that were once explained falsely, with what their explanations must say.
 
-use faultline::lab_kit::why::Explanation;
+use faultline::lab_kit::why::{ChangeReport, Explanation};
 use faultline::labs;
 use faultline::platform::query::encode_query;
 use faultline_model::explain::AnomalyKind::{self, FailedRead, FailedWrite, LostWrite, NonMonotonicRead, StaleRead};
@@ -181,4 +181,45 @@ fn the_first_leader_is_not_the_one_that_was_elected() {
     let query = format!("{settings}&do=0 partition r0 | r1;40 write c0 r0 x=1;40 write c1 r1 x=2");
     let split = explain("single_leader", &query, AnomalyKind::TwoLeaders);
     assert_says(&split, "B was elected leader");
+}
+
+#[test]
+fn a_second_crash_during_a_write_takes_neither_its_blame_nor_its_remedy() {
+    let query = "live=474.08ms&distance=5ms..45ms&w=3&r=1&initial=2&seed=6653&do=181 crash r2;304.1 crash r0";
+    let failed = explain("quorum", query, FailedWrite);
+    assert_eq!(failed.cause_sentence.as_deref(), Some("C’s crash caused it."));
+    assert_eq!(verdict(&failed, "w=2"), Verdict::Held);
+    assert_says(&failed, "Even so, Ana cannot save while A and C are down.");
+    assert_eq!(verdict(&failed, "w=1"), Verdict::Held);
+}
+
+#[test]
+fn a_second_crash_during_a_read_takes_neither_its_blame_nor_its_remedy() {
+    let failed = explain("quorum", &format!("{ROW}&w=1&r=3&seed=6653&do=181 crash r0;320 crash r2"), FailedRead);
+    assert_eq!(failed.necessary, ["181 crash r0"]);
+    assert!(verdict(&failed, "r=2").prevents() && verdict(&failed, "r=1").prevents());
+}
+
+#[test]
+fn a_change_that_loses_the_write_does_not_work_here() {
+    let steps = "10 partition r0 r1 c0 | r2 r3 r4 c1;60 write c0 r0 seat=ana;80 write c1 r2 seat=ben;100 heal";
+    let failed = explain("single_leader", &format!("followers=4&acks=2&lag=0s&do={steps}"), FailedWrite);
+    assert_eq!(verdict(&failed, "acks=1").name(), "worse");
+}
+
+#[test]
+fn a_timeout_is_offered_the_setting_that_prevents_it() {
+    for (lab, query, setting) in [
+        ("quorum", "lat=100ms&timeout=5ms&do=0 write c0 r0 x=1", "timeout="),
+        ("cap", "side=cp&lat=40ms&do=0 write c0 r0 x=1", "timeout="),
+        ("single_leader", "followers=4&acks=4&do=0 crash r3;0 crash r4;5 write c0 r0 x=1", "acks=2"),
+        ("single_leader", "timeout=500ms&do=0 crash r0;100 write c1 r1 x=1", "timeout="),
+        ("multi_leader", "lat=200ms&followers=1&do=0 write c0 r1 x=1", "lat="),
+        ("raft", "wait=2s&do=0 write c0 r0 x=1;50 crash r0;600 write c1 r1 x=2", "wait="),
+        ("store", "regions=1&nodes=3&w=one&do=1.2 crash eu&at=400ms", "w=ANY"),
+    ] {
+        let failed = explain(lab, query, FailedWrite);
+        let works = |change: &ChangeReport| change.notation.contains(setting) && change.verdict.prevents();
+        assert!(failed.changes.iter().any(works), "{lab}: {query}");
+    }
 }

@@ -5,6 +5,7 @@
 mod findings;
 mod moments;
 mod raw;
+mod requests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +23,7 @@ use rand::RngExt;
 
 use self::moments::{Claims, Judgement};
 use self::raw::RawRun;
+use self::requests::{judge_requests, query_with_two_faults};
 use crate::corpus::known_links;
 use crate::laws::generate::{Generator, pick, set};
 use crate::laws::{describe, factor};
@@ -29,6 +31,8 @@ use crate::laws::{describe, factor};
 const N_CASES: usize = 300;
 /// Finding a cause takes about a hundred reruns, so only every so many cases get one.
 const CASES_PER_CAUSE: usize = 2;
+/// The number of runs that may get a second fault. Those in which the first causes no anomaly are skipped.
+const N_CASES_WITH_TWO_FAULTS: usize = 50;
 /// The most anomalies of one run that are explained.
 const ANOMALIES_MAX: usize = 8;
 
@@ -185,6 +189,17 @@ fn check_seeded<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
     tally.assert_all_hold(C::LAB);
 }
 
+fn check_requests<C: LabSpec + Explained>() {
+    let mut tally = Tally::default();
+    let mut generator = Generator::<C>::new();
+    for number in 0..N_CASES_WITH_TWO_FAULTS * factor() {
+        if let Some(query) = query_with_two_faults(&mut generator, number) {
+            tally.record(&query, judge_requests(&generator, &query));
+        }
+    }
+    tally.assert_all_hold(C::LAB);
+}
+
 fn check_links<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
     let mut tally = Tally::default();
     for (_, query) in known_links().into_iter().filter(|(lab, _)| lab == C::LAB) {
@@ -229,6 +244,11 @@ macro_rules! lab_tests {
             #[test]
             fn every_reason_holds_in_seeded_runs() {
                 check_seeded::<labs::$lab::Spec>($raw_runs);
+            }
+
+            #[test]
+            fn every_verdict_is_about_the_request_in_question() {
+                check_requests::<labs::$lab::Spec>();
             }
 
             #[test]

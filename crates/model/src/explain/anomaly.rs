@@ -50,6 +50,13 @@ impl AnomalyKind {
     pub fn is_failure(self) -> bool {
         matches!(self, AnomalyKind::FailedWrite | AnomalyKind::FailedRead)
     }
+
+    /// Returns whether this is too high a price for preventing `other`.
+    ///
+    /// Any graver kind is, with one exception: an old value instead of no answer is the usual price of availability.
+    pub fn is_worse_than(self, other: AnomalyKind) -> bool {
+        self < if other.is_failure() { AnomalyKind::StaleRead } else { other }
+    }
 }
 
 /// Something that went wrong for a client.

@@ -52,7 +52,7 @@ pub use misses::{Miss, Reason};
 pub use moments::{Fact, Moment};
 pub use replacements::{Replacement, Skew};
 pub use source::{Explainable, Needs, Role, Rules, Term};
-pub use trials::{Candidate, Cause, Findings, N_TIMINGS, Outcome, Trial, Trials, Variation, Verdict};
+pub use trials::{Candidate, Cause, Findings, N_TIMINGS, Observation, Outcome, Trial, Trials, Variation, Verdict};
 
 pub use crate::protocols::discards::Discard;
 

@@ -1,12 +1,11 @@
 //! Judges changes to a run by running them.
 //!
-//! A changed run has no "same read", because a change can move every later request. The question is therefore whether the
-//! same *kind* of anomaly occurs at all. One rerun proves little, so each change is also tried in [`N_TIMINGS`] other
-//! timings. Sampling never earns [`Verdict::Guaranteed`]: only a theorem does.
+//! The caller makes each rerun, and says whether the anomaly has come back in it. One rerun proves little, so each change
+//! is also tried in [`N_TIMINGS`] other timings. Sampling never earns [`Verdict::Guaranteed`]: only a theorem does.
 
 use super::{Anomaly, AnomalyKind};
+use crate::ids::OpId;
 use crate::job::Job;
-use crate::tick::Tick;
 
 /// The number of other timings in which a change is tried.
 pub const N_TIMINGS: u8 = 20;
@@ -45,6 +44,27 @@ impl Trial {
     }
 }
 
+/// What a rerun shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Observation {
+    /// Whether the anomaly in question has come back.
+    pub recurs: bool,
+    /// The request that stands for the one in question.
+    pub op: Option<OpId>,
+    /// The anomalies of all requests.
+    pub anomalies: Vec<Anomaly>,
+}
+
+impl Observation {
+    fn count(&self, is_counted: impl Fn(&Anomaly) -> bool) -> usize {
+        self.anomalies.iter().filter(|anomaly| is_counted(anomaly)).count()
+    }
+
+    fn hits_request(&self, kind: AnomalyKind) -> bool {
+        self.anomalies.iter().any(|anomaly| anomaly.kind == kind && Some(anomaly.op) == self.op)
+    }
+}
+
 /// What a change achieves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -53,6 +73,8 @@ pub enum Verdict {
     Guaranteed,
     /// It never occurs.
     Held,
+    /// It never occurs, but the change causes [a worse one](AnomalyKind::is_worse_than).
+    Worse,
     /// It occurs in this many other timings, of which `first` is the first.
     TimingDependent { recurs: u8, first: u8 },
     /// It occurs in the rerun.
@@ -76,12 +98,13 @@ impl Verdict {
         match self {
             Verdict::Guaranteed => "guaranteed",
             Verdict::Held => "held",
+            Verdict::Worse => "worse",
             Verdict::TimingDependent { .. } => "luck",
             Verdict::NotEnough => "not_enough",
         }
     }
 
-    /// Returns whether the anomaly never occurred.
+    /// Returns whether the change is a remedy for the anomaly.
     pub fn prevents(self) -> bool {
         matches!(self, Verdict::Guaranteed | Verdict::Held)
     }
@@ -99,6 +122,8 @@ pub struct Outcome {
     pub verdict: Verdict,
     /// The anomalies of each kind that has become more frequent. Failures count only if their total rose.
     pub price: Vec<Anomaly>,
+    /// The anomalies of the same kind that other requests still have, if the one in question is spared.
+    pub remaining: Vec<Anomaly>,
 }
 
 /// Which faults are to blame.
@@ -107,7 +132,8 @@ pub struct Outcome {
 pub enum Cause {
     /// The anomaly also occurs without faults.
     NoFault,
-    /// These candidates remove a fault without which it never occurs.
+    /// These candidates remove a fault without which it never occurs or, if there is none, without which it does not
+    /// occur in the run's own timing.
     Faults(Vec<usize>),
     /// No single fault is necessary.
     Redundant,
@@ -136,19 +162,18 @@ pub struct Findings {
 /// The job that tries every candidate. Each call to [`Job::advance`] makes one rerun.
 pub struct Trials<F> {
     kind: AnomalyKind,
-    since: Tick,
     candidates: Vec<Candidate>,
     rerun: F,
     next: Trial,
-    unchanged: Vec<Anomaly>,
+    unchanged: Observation,
     outcomes: Vec<Outcome>,
 }
 
-impl<F: FnMut(Trial) -> Vec<Anomaly>> Trials<F> {
-    /// Creates the job. `rerun` returns the anomalies of a trial, of which only those from `since` on count.
-    pub fn new(kind: AnomalyKind, since: Tick, candidates: Vec<Candidate>, rerun: F) -> Trials<F> {
+impl<F: FnMut(Trial) -> Observation> Trials<F> {
+    /// Creates the job for an anomaly of this kind.
+    pub fn new(kind: AnomalyKind, candidates: Vec<Candidate>, rerun: F) -> Trials<F> {
         let next = Trial::new(Variation::Unchanged, 0);
-        Trials { kind, since, candidates, rerun, next, unchanged: Vec::new(), outcomes: Vec::new() }
+        Trials { kind, candidates, rerun, next, unchanged: Observation::default(), outcomes: Vec::new() }
     }
 
     /// Returns the first trial of the candidate after those that have an outcome.
@@ -161,30 +186,47 @@ impl<F: FnMut(Trial) -> Vec<Anomaly>> Trials<F> {
     }
 
     /// Records a candidate's trial, and returns the trial that follows.
-    fn record(&mut self, index: usize, timing: u8, occurs: bool, anomalies: Vec<Anomaly>) -> Trial {
+    fn record(&mut self, index: usize, timing: u8, observed: &Observation) -> Trial {
+        let kind = self.kind;
+        let is_of_kind = |anomaly: &Anomaly| anomaly.counts_as(kind);
+        let candidate = self.candidates[index];
         if timing == 0 {
-            let has_theorem = self.candidates[index] == Candidate::Setting { has_theorem: true };
-            let verdict = if has_theorem { Verdict::Guaranteed } else { Verdict::Held };
-            self.outcomes.push(Outcome { verdict, price: price(&self.unchanged, anomalies) });
+            let has_theorem = candidate == Candidate::Setting { has_theorem: true };
+            self.outcomes.push(Outcome {
+                verdict: if has_theorem { Verdict::Guaranteed } else { Verdict::Held },
+                price: price(kind, &self.unchanged, observed),
+                remaining: observed.anomalies.iter().copied().filter(|it| !observed.recurs && is_of_kind(it)).collect(),
+            });
         }
 
-        let verdict = &mut self.outcomes[index].verdict;
-        if occurs {
+        let Outcome { verdict, price, .. } = &mut self.outcomes[index];
+        if observed.recurs {
             *verdict = verdict.after_occurrence(timing);
         }
-
-        if *verdict == Verdict::NotEnough || timing == N_TIMINGS {
-            self.next_variation()
-        } else {
-            Trial::new(Variation::Candidate(index), timing + 1)
+        // A theorem about wrong results covers every request. None can promise that every request is answered.
+        if *verdict == Verdict::Guaranteed && !kind.is_failure() && observed.count(is_of_kind) > 0 {
+            *verdict = Verdict::Held;
         }
+        if *verdict != Verdict::NotEnough && timing < N_TIMINGS {
+            return Trial::new(Variation::Candidate(index), timing + 1);
+        }
+
+        let does_harm = candidate != Candidate::Removal && price.iter().any(|anomaly| anomaly.kind.is_worse_than(kind));
+        if *verdict == Verdict::Held && does_harm {
+            *verdict = Verdict::Worse;
+        }
+        self.next_variation()
     }
 
     fn findings(&mut self, occurs_without_faults: bool) -> Findings {
         let outcomes = std::mem::take(&mut self.outcomes);
-        let is_necessary =
-            |index: &usize| self.candidates[*index] == Candidate::Removal && outcomes[*index].verdict.prevents();
-        let necessary: Vec<usize> = (0..outcomes.len()).filter(is_necessary).collect();
+        let mut necessary: Vec<usize> = (0..outcomes.len()).collect();
+        necessary
+            .retain(|it| self.candidates[*it] == Candidate::Removal && outcomes[*it].verdict != Verdict::NotEnough);
+        if necessary.iter().any(|index| outcomes[*index].verdict.prevents()) {
+            necessary.retain(|index| outcomes[*index].verdict.prevents());
+        }
+
         let cause = match (occurs_without_faults, necessary.is_empty()) {
             (true, _) => Cause::NoFault,
             (false, false) => Cause::Faults(necessary),
@@ -194,21 +236,21 @@ impl<F: FnMut(Trial) -> Vec<Anomaly>> Trials<F> {
     }
 }
 
-impl<F: FnMut(Trial) -> Vec<Anomaly>> Job for Trials<F> {
+impl<F: FnMut(Trial) -> Observation> Job for Trials<F> {
     type Output = Findings;
 
     fn advance(&mut self, _: u32) -> Option<Findings> {
         let Trial { variation, timing } = self.next;
-        let mut anomalies = (self.rerun)(self.next);
-        anomalies.retain(|anomaly| anomaly.at >= self.since);
-        let occurs = anomalies.iter().any(|anomaly| anomaly.counts_as(self.kind));
+        let observed = (self.rerun)(self.next);
         self.next = match variation {
             Variation::Unchanged => {
-                self.unchanged = anomalies;
+                self.unchanged = observed;
                 self.next_variation()
             }
-            Variation::Candidate(index) => self.record(index, timing, occurs, anomalies),
-            Variation::WithoutFaults if occurs || timing == N_TIMINGS => return Some(self.findings(occurs)),
+            Variation::Candidate(index) => self.record(index, timing, &observed),
+            Variation::WithoutFaults if observed.recurs || timing == N_TIMINGS => {
+                return Some(self.findings(observed.recurs));
+            }
             Variation::WithoutFaults => Trial::new(variation, timing + 1),
         };
         None
@@ -219,18 +261,17 @@ impl<F: FnMut(Trial) -> Vec<Anomaly>> Job for Trials<F> {
     }
 }
 
-/// Keeps those `changed` anomalies whose kind is more frequent than among the `unchanged`.
-fn price(unchanged: &[Anomaly], changed: Vec<Anomaly>) -> Vec<Anomaly> {
-    let has_more_failures = count_failures(&changed) > count_failures(unchanged);
-    let risen = AnomalyKind::ALL.into_iter().filter(|kind| count_kind(&changed, *kind) > count_kind(unchanged, *kind));
-    let kinds: Vec<AnomalyKind> = risen.filter(|kind| has_more_failures || !kind.is_failure()).collect();
-    changed.iter().filter(|anomaly| kinds.contains(&anomaly.kind)).copied().collect()
-}
+/// Returns the `changed` anomalies whose kind has become more frequent, or is worse than the one `in_question` and has
+/// taken its place.
+fn price(in_question: AnomalyKind, unchanged: &Observation, changed: &Observation) -> Vec<Anomaly> {
+    let has_risen = |is_counted: &dyn Fn(&Anomaly) -> bool| changed.count(is_counted) > unchanged.count(is_counted);
+    let has_more_failures = has_risen(&|anomaly| anomaly.kind.is_failure());
 
-fn count_kind(anomalies: &[Anomaly], kind: AnomalyKind) -> usize {
-    anomalies.iter().filter(|anomaly| anomaly.kind == kind).count()
-}
-
-fn count_failures(anomalies: &[Anomaly]) -> usize {
-    anomalies.iter().filter(|anomaly| anomaly.kind.is_failure()).count()
+    let is_price = |kind: &AnomalyKind| {
+        let has_taken_over =
+            kind.is_worse_than(in_question) && changed.hits_request(*kind) && !unchanged.hits_request(*kind);
+        has_taken_over || has_risen(&|anomaly| anomaly.kind == *kind) && (has_more_failures || !kind.is_failure())
+    };
+    let kinds: Vec<AnomalyKind> = AnomalyKind::ALL.into_iter().filter(is_price).collect();
+    changed.anomalies.iter().filter(|anomaly| kinds.contains(&anomaly.kind)).copied().collect()
 }

@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use faultline_model::explain::{AnomalyKind, Fact, Needs, RunFacts, Shortfall};
+use faultline_model::tick::Tick;
 
+use super::register::round_length;
 use crate::lab_kit::live::live_facts;
-use crate::lab_kit::why::{Case, Explained, Remedy, conflicts};
+use crate::lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts, timeouts};
 use crate::labs::cap::picture::layout::SERVER_NAMES;
-use crate::labs::cap::settings::{CapConfig, Show, Side};
+use crate::labs::cap::settings::{CapConfig, NODES_MAX, Show, Side};
 use crate::viz::names::Names;
 
 const MAJORITIES: &str = "Under CP, every request goes through a majority, and any two majorities share a server.";
@@ -24,10 +26,14 @@ impl Explained for CapConfig {
         live_facts(self).unwrap_or_else(|| self.show.sides().iter().map(of_side).map(Rc::new).collect())
     }
 
+    fn horizon(&self) -> Tick {
+        let round = round_length(self);
+        (round + round).max(Tick::from_millis(100))
+    }
+
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
         if case.anomaly.kind.is_failure() {
-            let is_ap = |fact: &Fact| matches!(fact, Fact::Failed { replies, .. } if replies.needs == Needs::OwnCopy);
-            return if case.fact_list().any(is_ap) { Vec::new() } else { vec![always_answer()] };
+            return self.failure_remedies(case);
         }
 
         let can_merge = case.adds_items();
@@ -42,7 +48,7 @@ impl Explained for CapConfig {
     fn theorem(&self, case: &Case) -> Option<String> {
         match (self.show, case.anomaly.kind.is_failure()) {
             (Show::Only(Side::Cp), false) => Some(MAJORITIES.to_owned()),
-            (Show::Only(Side::Ap), true) => Some(OWN_COPY.to_owned()),
+            (Show::Only(Side::Ap), true) if !has_failed_alone(case) => Some(OWN_COPY.to_owned()),
             _ => conflicts::theorem(case, self.merge),
         }
     }
@@ -64,6 +70,35 @@ impl Explained for CapConfig {
             _ => None,
         }
     }
+}
+
+impl CapConfig {
+    fn failure_remedies(&self, case: &Case) -> Vec<Remedy> {
+        let mut remedies = Vec::new();
+        if !has_failed_alone(case) {
+            remedies.push(always_answer());
+        }
+        if self.show == Show::Only(Side::Ca) {
+            remedies.push(refuse_if_unsure());
+        }
+
+        remedies.extend(timeouts::longer_timeouts(
+            self.timeout,
+            timeouts::round_trip(self.latency),
+            &self.scenario.steps,
+        ));
+        remedies.extend(timeouts::better_network(self.latency));
+        if !self.is_live() {
+            let larger = timeouts::more_servers(self.nodes, NODES_MAX, |size| ("nodes", size));
+            remedies.extend(larger.into_iter().map(Remedy::last_resort));
+        }
+        remedies
+    }
+}
+
+/// Returns whether a request failed although its server needed no other.
+fn has_failed_alone(case: &Case) -> bool {
+    case.fact_list().any(|fact| matches!(fact, Fact::Failed { replies, .. } if replies.needs == Needs::OwnCopy))
 }
 
 fn always_answer() -> Remedy {

@@ -10,7 +10,7 @@ use faultline_model::tick::Tick;
 
 use crate::lab_kit::live::live_facts;
 use crate::lab_kit::sim::live_params::phases;
-use crate::lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts};
+use crate::lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts, timeouts};
 use crate::labs::multi_leader::settings::MultiConfig;
 use crate::viz::names::Names;
 
@@ -29,6 +29,9 @@ impl Explained for MultiConfig {
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
+        if case.anomaly.kind.is_failure() {
+            return self.failure_remedies();
+        }
         if case.anomaly.kind == AnomalyKind::Conflict {
             return vec![conflicts::last_write_wins("conflicts")];
         }
@@ -77,6 +80,17 @@ impl Explained for MultiConfig {
 }
 
 impl MultiConfig {
+    /// Returns the changes that might get a request to a leader, and its answer back.
+    fn failure_remedies(&self) -> Vec<Remedy> {
+        let mut remedies = vec![
+            timeouts::other_server("home", "Ask the local leader", "A client uses another only if it is down"),
+            timeouts::other_server("turns", "Ask in turn", "A client asks each leader in turn"),
+        ];
+        remedies.extend(timeouts::better_network(self.latency));
+        remedies.push(timeouts::faster_network("between", "0ms", "The data centres are side by side"));
+        remedies
+    }
+
     /// Returns whether a read missed a write that has to pass through a third leader to reach the reader's data centre.
     fn is_held_up(&self, case: &Case) -> bool {
         let Some(write) = case.anomaly.witness.filter(|_| !self.is_live() && self.sites > 2) else { return false };

@@ -1,11 +1,12 @@
 //! The changes that "Why?" offers in the quorum lab, each with its price.
 
-use faultline_model::explain::{AnomalyKind, Fact, Reason, Shortfall};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::explain::{AnomalyKind, Fact, Shortfall};
+use faultline_model::history::Command;
+use faultline_model::protocols::leaderless::{Distances, Repair};
+use faultline_model::quorum_system::letters;
 
 use super::prices::{Prices, Situation};
-use crate::lab_kit::why::{Case, Remedy, conflicts};
+use crate::lab_kit::why::{Case, Remedy, conflicts, timeouts};
 use crate::labs::quorum::settings::QuorumConfig;
 use crate::ui::format::{counted, fixed, pluralise};
 
@@ -17,13 +18,18 @@ const READ_ALL: &str = "A read that hears from every replica sees all that an ea
 const MORE_COPIES: &str = "A saved write survives as long as one of the replicas that confirmed it does.";
 const FEWER_REPLIES: &str =
     "A request succeeds if its quorum can be reached, so a smaller quorum survives more faults.";
-const MORE_TIME: &str = "A longer timeout waits for slow replies. It cannot bring back lost ones.";
+const MORE_CHOICE: &str = "With more replicas and the same quorums, more of them may be silent.";
+const STAND_INS: &str = "In a [sloppy quorum](term:sloppy-quorum), a stand-in replies for a replica that stays silent.";
+const ONE_ROUND: &str = "Without write-back, a read takes one round trip and needs no write quorum.";
 const STRICT: &str = "A strict quorum counts only a key’s own replicas, so reads and writes meet on the same servers.";
 const READ_REPAIR: &str = "[Read repair](term:read-repair) updates stale replicas after the read has been answered, so \
                            it can help only later reads.";
 const WRITE_BACK: &str = "With write-back, a read returns a value only once a write quorum has it.";
 pub const CAUSAL: &str = "With causal versions, a write replaces every value that its writer had seen, whatever the \
                           clocks say. Timestamps still decide between concurrent writes.";
+
+/// How many smaller quorums are tried before the smallest.
+const N_SIZES: u8 = 3;
 
 /// One of the two quorums.
 #[derive(Clone, Copy, PartialEq)]
@@ -111,27 +117,61 @@ impl Proposer<'_> {
         Vec::from_iter(majority.map(|w| self.resize(Quorum::Write, w, MORE_COPIES)))
     }
 
-    /// Proposes a quorum that the replies would have met, and a longer timeout if they were only late.
+    /// Proposes the changes after which a request needs fewer replies, has more time, or has more servers to ask.
     fn against_failure(&self) -> Vec<Remedy> {
-        let mut remedies = Vec::from_iter(self.case.fact_list().find_map(|fact| self.smaller_quorum(fact)));
-        if self.case.fact_list().any(is_only_late) {
-            let timeout = Tick(4 * self.config.timeout.0);
-            let longer = Remedy::new("timeout", timeout.compact(), "A longer timeout", MORE_TIME);
-            let longer = longer.meaning(format!("Wait for {}\u{a0}ms", ms(timeout)));
-            remedies.push(longer.costing("a real failure takes longer to notice"));
+        let config = self.config;
+        let command = &self.case.operation().command;
+        let writes_back = config.repair == Repair::WriteBack && !matches!(command, Command::Write(_));
+
+        let mut remedies = Vec::new();
+        if !matches!(command, Command::Write(_)) {
+            remedies.extend(self.smaller_quorums(Quorum::Read));
+        }
+        if command.is_write() || writes_back {
+            remedies.extend(self.smaller_quorums(Quorum::Write));
+        }
+
+        let farthest = config.distances.map_or(config.round_trips.slowest(), Distances::slowest_write);
+        let round_trip = timeouts::round_trip(config.latency).max(farthest);
+        remedies.extend(timeouts::longer_timeouts(config.timeout, round_trip, &config.scenario.steps));
+
+        if writes_back {
+            let plain = Remedy::new("repair", "off", "No write-back", ONE_ROUND).meaning("A read answers at once");
+            remedies.push(plain.costing("a later read can go back"));
+        }
+        remedies.push(sloppy_quorum());
+        remedies.extend([(config.n + 2).min(config.n_max()), config.n_max()].map(|n| self.more_replicas(n)));
+        remedies.extend(timeouts::better_network(config.latency));
+        if config.distances.is_some() {
+            remedies.push(timeouts::faster_network("distance", "1ms..2ms", "A message takes 1 to 2\u{a0}ms"));
+        } else if config.has_round_trips() {
+            remedies.push(timeouts::faster_network("rtt", "1", "A round trip takes 1\u{a0}ms"));
         }
         remedies
     }
 
-    /// Returns the remedy that lowers R or W to the replies received, if `fact` is a failure for too few of them.
-    fn smaller_quorum(&self, fact: &Fact) -> Option<Remedy> {
-        let Fact::Failed { replies, shortfall: Shortfall::TooFewReplies, .. } = fact else { return None };
-        let n_replies = replies.n_votes.unwrap_or(replies.servers.count_ones()) as u8;
-        if n_replies == 0 || self.config.total().is_none() {
-            return None;
+    fn more_replicas(&self, n: u8) -> Remedy {
+        let remedy = Remedy::new("n", n, format!("N\u{a0}=\u{a0}{n}"), MORE_CHOICE).brief();
+        remedy.meaning("Add replicas").costing(less_overlap(&self.config.with_n(n)))
+    }
+
+    /// Returns the size that the replies would have met, and smaller ones for the faults that came after those replies.
+    fn smaller_quorums(&self, quorum: Quorum) -> Vec<Remedy> {
+        if self.config.total().is_none() {
+            return vec![any_replica(quorum, self.config.n)];
         }
-        let quorum = if replies.is_read { Quorum::Read } else { Quorum::Write };
-        Some(self.resize(quorum, n_replies, FEWER_REPLIES))
+
+        let own_size = if quorum == Quorum::Read { self.config.r } else { self.config.w };
+        let n_replies = self.case.fact_list().find_map(|fact| match fact {
+            Fact::Failed { replies, shortfall: Shortfall::TooFewReplies, .. } => {
+                Some(replies.n_votes.unwrap_or(replies.servers.count_ones()) as u8)
+            }
+            _ => None,
+        });
+        let largest = n_replies.filter(|n| (1..own_size).contains(n)).unwrap_or(own_size - 1);
+
+        let sizes = (1..=largest).rev().filter(|size| largest - size < N_SIZES || *size == 1);
+        sizes.map(|size| self.resize(quorum, size, FEWER_REPLIES)).collect()
     }
 
     /// Returns the remedy that sets R or W.
@@ -147,10 +187,8 @@ impl Proposer<'_> {
         let awaited = self.awaited(quorum, size);
         let cost = if is_larger {
             self.longer_wait(quorum, &changed).unwrap_or_else(|| format!("every {request} waits for {awaited}"))
-        } else if changed.sizes_overlap() {
-            "the quorums overlap less".to_owned()
         } else {
-            "reads can be stale".to_owned()
+            less_overlap(&changed).to_owned()
         };
 
         let name = format!("{}\u{a0}=\u{a0}{size}", key.to_uppercase());
@@ -191,6 +229,11 @@ impl Proposer<'_> {
     }
 }
 
+/// Returns the price of a change after which the quorums overlap less.
+fn less_overlap(changed: &QuorumConfig) -> &'static str {
+    if changed.sizes_overlap() { "the quorums overlap less" } else { "reads can be stale" }
+}
+
 fn strict_quorum() -> Remedy {
     let remedy = Remedy::new("hints", "off", "A strict quorum", STRICT).meaning("No server stands in");
     remedy.costing("a request fails if too few of its own replicas can be reached")
@@ -201,11 +244,17 @@ fn read_repair() -> Remedy {
     remedy.meaning("A read updates stale replicas").costing("more messages are sent")
 }
 
-/// Returns whether a fact shows that a request lacked nothing but time.
-fn is_only_late(fact: &Fact) -> bool {
-    match fact {
-        Fact::Missed(misses) => misses.iter().all(|miss| miss.reason == Reason::Late),
-        Fact::Failed { shortfall, .. } => *shortfall == Shortfall::FurtherRound,
-        _ => false,
-    }
+fn sloppy_quorum() -> Remedy {
+    let remedy = Remedy::new("hints", "on", "A sloppy quorum", STAND_INS).and("sloppy", "on");
+    remedy.meaning("Stand-ins count towards it").costing("reads can be stale")
+}
+
+/// Returns the remedy that makes each of `n` replicas a quorum, if quorums are sets.
+fn any_replica(quorum: Quorum, n: u8) -> Remedy {
+    let (key, request) = if quorum == Quorum::Read { ("reads", "read") } else { ("writes", "write") };
+    let sets: Vec<String> = (0..n).map(|replica| letters(1 << replica)).collect();
+    let remedy = Remedy::new(key, sets.join(" | "), format!("Any replica is a {request} quorum"), FEWER_REPLIES);
+    remedy
+        .meaning(format!("A {request} waits for one replica"))
+        .costing("the quorums overlap only if the other one grows")
 }

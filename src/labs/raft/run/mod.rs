@@ -9,6 +9,7 @@ pub mod history;
 mod live;
 pub mod log_analysis;
 pub mod narration;
+mod timeouts;
 mod why;
 
 use faultline_model::checks::{Property, one_leader};

@@ -1,22 +1,18 @@
-//! The changes that "Why?" tries in the Raft lab: pre-vote, and each safety rule that is off.
+//! "Why?" in the Raft lab. Against a wrong result, it tries each safety rule that is off.
 
 use std::rc::Rc;
 
 use faultline_model::explain::{Fact, RunFacts, Shortfall};
 
-use super::elections;
 use super::history::ClusterHistory;
+use super::{elections, timeouts};
 use crate::lab_kit::live::{LiveViewModel, live_facts};
 use crate::lab_kit::settings::setting::Config;
 use crate::lab_kit::sim::live_params::phases;
 use crate::lab_kit::why::{Case, Explained, Milestone, Remedy};
 use crate::labs::raft::settings::{RULES, RaftConfig};
 
-const PRE_VOTE: &str = "With [pre-vote](term:pre-vote), a server raises its term only if a majority would vote for it. \
-                        A server that still hears its leader says no.";
-const STICKY: &str = "A server that still hears its leader ignores requests for votes. A candidate’s newer term can \
-                      reach the leader in other messages all the same.";
-const ALL_RULES: &str = "Raft’s guarantees hold only with all of its safety rules.";
+pub(super) const ALL_RULES: &str = "Raft’s guarantees hold only with all of its safety rules.";
 
 impl Explained for RaftConfig {
     fn facts(&self) -> Vec<Rc<RunFacts>> {
@@ -28,24 +24,11 @@ impl Explained for RaftConfig {
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
-        if !case.anomaly.kind.is_failure() {
-            let rules = Self::SETTINGS.iter().filter(|setting| RULES.contains(&setting.key));
-            return rules
-                .filter(|rule| !self.is_always_on(rule.key))
-                .map(|rule| switch_on(rule.key, rule.label))
-                .collect();
+        if case.anomaly.kind.is_failure() {
+            return timeouts::remedies(self);
         }
-        if !is_deposed(case) {
-            return Vec::new();
-        }
-
-        let pre_vote = Remedy::new("prevote", "on", "Pre-vote", PRE_VOTE).meaning("Ask before starting an election");
-        let sticky =
-            Remedy::new("sticky", "on", "A sticky leader", STICKY).meaning("Ignore candidates while it is heard");
-        vec![
-            pre_vote.costing("every election takes one more round trip"),
-            sticky.costing("a leader that has failed is replaced a little later"),
-        ]
+        let rules = Self::SETTINGS.iter().filter(|setting| RULES.contains(&setting.key));
+        rules.filter(|rule| !self.is_always_on(rule.key)).map(|rule| switch_on(rule.key, rule.label)).collect()
     }
 
     fn theorem(&self, case: &Case) -> Option<String> {

@@ -102,16 +102,15 @@ impl StoreConfig {
         self.with_level(client, level).scenario.cluster().healthy_plan(client, 0).n_needed()
     }
 
-    /// Returns the common levels that ask for less than a client's own.
+    /// Returns the levels that ask for no more replies than a client's own, with the common ones first.
     fn weaker_levels(&self, client: Client) -> Vec<(Client, Level)> {
-        let cluster = self.scenario.cluster();
-        let common = [Level::Quorum, Level::LocalQuorum, Level::One].into_iter();
-        let weaker = common.filter(|level| match cluster.level(client) {
-            Level::EachQuorum => true,
-            Level::LocalOne => *level == Level::One,
-            _ => self.n_needed_at(client, *level) < cluster.healthy_plan(client, 0).n_needed(),
-        });
-        weaker.map(|level| (client, level)).collect()
+        let n_needed_now = self.scenario.cluster().healthy_plan(client, 0).n_needed();
+        let is_weaker =
+            |level: &Level| client.levels().contains(level) && self.n_needed_at(client, *level) <= n_needed_now;
+
+        let common = [Level::Quorum, Level::LocalQuorum, Level::One];
+        let rare = [Level::Three, Level::Two, Level::LocalOne, Level::Any];
+        common.into_iter().chain(rare).filter(is_weaker).map(|level| (client, level)).collect()
     }
 
     /// Returns each client's weakest level that gives an overlap, and QUORUM for writes if they now wait for less.
@@ -202,8 +201,12 @@ impl Rerun for StoreConfig {
         self.edited(|scenario| scenario.events.retain(|(other, _)| *other <= at))
     }
 
-    fn with_moves_delayed(&self, delay: Tick) -> StoreConfig {
-        self.edited(|scenario| scenario.events.iter_mut().for_each(|(at, _)| *at = (*at + delay).min(TIME_MAX)))
+    fn move_times(&self) -> Vec<Tick> {
+        self.scenario.events.iter().map(|(at, _)| *at).collect()
+    }
+
+    fn with_moves_at(&self, new_time: &dyn Fn(Tick) -> Tick) -> StoreConfig {
+        self.edited(|scenario| scenario.events.iter_mut().for_each(|(at, _)| *at = new_time(*at).min(TIME_MAX)))
     }
 
     fn with_seed_offset(&self, _: u64) -> StoreConfig {

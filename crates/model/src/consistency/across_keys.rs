@@ -2,10 +2,11 @@
 //!
 //! Equal times order a client's own operations, and that order is not local: `A: W(x)1@0..2 R(y)0@2..4` and
 //! `B: W(y)1@0..2 R(x)0@2..4` pass key by key, but not together. Such a cycle lies within one instant, at which at least
-//! two clients turn from one key to another. The short search judges each such instant whose operations are few enough.
+//! two clients turn from one key to another. If the orders that were found for the keys form one there, the short
+//! search looks for a conflict at that instant, provided that its operations are few enough.
 
 use super::timeline::sorted_by;
-use super::{Conflict, History, Model, Op, OpKind, QUICK_BUDGET, assess_short, explain};
+use super::{Conflict, History, Model, Op, OpKind, QUICK_BUDGET, SHORT_MAX, assess_short, explain};
 
 /// Lists the operations that touch across keys, for each instant at which those of several clients do. The latest
 /// instant comes first.
@@ -20,11 +21,55 @@ pub(super) fn crossings(History { ops, .. }: &History) -> Vec<Vec<usize>> {
     let shared = by_time
         .chunk_by(|a, b| ops[turns[*a]].start == ops[turns[*b]].start)
         .filter(|instant| instant.iter().any(|nth| ops[turns[*nth]].client != ops[turns[instant[0]]].client));
-    shared.map(|instant| instant.iter().flat_map(|nth| [turns[*nth] - 1, turns[*nth]]).collect()).collect()
+    shared.map(|instant| ops_at_turns(instant.iter().map(|nth| turns[*nth]))).collect()
 }
 
-/// Judges the operations of one crossing together with the writes that they may have seen.
+/// Returns the operations before and after each turn, in ascending order.
+fn ops_at_turns(turns: impl Iterator<Item = usize>) -> Vec<usize> {
+    let mut ops: Vec<usize> = turns.flat_map(|next| [next - 1, next]).collect();
+    ops.sort_unstable();
+    ops.dedup();
+    ops
+}
+
+/// Merges the keys' orders with the clients' own, and returns for each operation whether a cycle holds it up.
+pub(super) fn held_up(History { ops, .. }: &History, orders: &[Vec<usize>]) -> Vec<bool> {
+    let mut edges: Vec<[usize; 2]> =
+        orders.iter().flat_map(|order| order.windows(2)).map(|pair| [pair[0], pair[1]]).collect();
+    let mut last_answered: Option<usize> = None;
+    for (index, op) in ops.iter().enumerate() {
+        edges.extend(last_answered.filter(|last| ops[*last].client == op.client).map(|last| [last, index]));
+        if !op.is_timed_out() {
+            last_answered = Some(index);
+        }
+    }
+
+    let mut successors = vec![Vec::new(); ops.len()];
+    let mut n_predecessors = vec![0_usize; ops.len()];
+    for [from, to] in edges {
+        successors[from].push(to);
+        n_predecessors[to] += 1;
+    }
+
+    // Kahn's topological sort, which never reaches a cycle or what follows it.
+    let mut ready: Vec<usize> = (0..ops.len()).filter(|op| n_predecessors[*op] == 0).collect();
+    while let Some(op) = ready.pop() {
+        for &next in &successors[op] {
+            n_predecessors[next] -= 1;
+            if n_predecessors[next] == 0 {
+                ready.push(next);
+            }
+        }
+    }
+    n_predecessors.into_iter().map(|n| n > 0).collect()
+}
+
+/// Looks for a conflict among the operations of one crossing and the writes that they may have seen, if they are few.
 pub(super) fn conflict(history: &History, crossing: &[usize]) -> Option<Conflict> {
+    if crossing.len() > SHORT_MAX {
+        return None;
+    }
+
     let ops = &history.ops;
     let from = crossing.iter().map(|op| ops[*op].start).min()?;
     let to = crossing.iter().map(|op| if ops[*op].is_timed_out() { u32::MAX } else { ops[*op].end }).max()?;

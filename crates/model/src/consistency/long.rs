@@ -1,16 +1,18 @@
 //! Checks a history of any length for linearizability, key by key, and narrows its first violation to a conflict.
 //!
 //! Linearizability is local: a history is linearizable if each key's history is (Herlihy and Wing 1990). Program
-//! order between equal times is the exception, which `across_keys` checks afterwards.
+//! order between equal times is the exception. Where it does not fit the keys' orders, `across_keys` looks for a
+//! conflict, and `joint_search` for an order. If neither finds one, the history is undecided.
 
 use std::rc::Rc;
 
+use super::joint_search::JointSearch;
 use super::register_search::{Access, Finding, INITIAL, RegisterSearch, Test, merge_unobserved};
 use super::shrink::Shrinker;
 use super::timeline::{Interner, sorted_by};
 use super::{
-    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, SHORT_MAX, Verdict,
-    across_keys, explain,
+    Assessment, Completion, Conflict, Evidence, FULL_BUDGET, History, Model, Obstacle, OpKind, Verdict, across_keys,
+    explain,
 };
 use crate::job::Job;
 
@@ -33,19 +35,19 @@ pub struct LongCheck {
     violation: Option<(usize, Access)>,
     /// Once all keys are checked, shrinks the violation. Its suspects are indices into the key's operations.
     shrinker: Option<Shrinker>,
-    /// The instants that are left to check across keys, latest first.
-    crossings: Vec<Vec<usize>>,
+    /// Once all keys are checked, the instants that are left to check across keys, latest first.
+    crossings: Option<Vec<Vec<usize>>>,
+    /// Whether the keys' orders do not fit together.
+    has_cycle: bool,
+    joint_search: Option<JointSearch>,
 }
 
 impl LongCheck {
     pub fn new(history: Rc<History>) -> LongCheck {
         let keys = if history.is_timed { accesses_by_key(&history) } else { Vec::new() };
-        let mut crossings = if keys.len() > 1 { across_keys::crossings(&history) } else { Vec::new() };
-        crossings.retain(|crossing| crossing.len() <= SHORT_MAX);
-        crossings.drain(..crossings.len().saturating_sub(CROSSING_BUDGET / history.ops.len().max(1)));
         LongCheck {
             keys,
-            crossings,
+            crossings: None,
             obstacle: (!history.is_timed).then_some(Obstacle::NoTimes),
             history,
             n_checked: 0,
@@ -54,6 +56,8 @@ impl LongCheck {
             orders: Vec::new(),
             violation: None,
             shrinker: None,
+            has_cycle: false,
+            joint_search: None,
         }
     }
 
@@ -89,14 +93,46 @@ impl LongCheck {
         self.n_checked += 1;
     }
 
-    /// Once the keys are done, checks the next instant across keys. Returns the result if it is then known.
-    fn check_a_crossing(&mut self) -> Option<Assessment> {
-        match self.crossings.pop() {
-            Some(crossing) if self.violation.is_none() => {
-                across_keys::conflict(&self.history, &crossing).map(forbidden)
-            }
-            _ => Some(self.assessment()),
+    /// Once the keys are done, does the next piece of work across keys. Returns the result if it is then known.
+    fn check_across_keys(&mut self, units: u32) -> Option<Assessment> {
+        if self.violation.is_some() {
+            return Some(self.assessment());
         }
+
+        if self.crossings.is_none() {
+            self.list_crossings();
+        }
+        if let Some(crossing) = self.crossings.as_mut().and_then(Vec::pop) {
+            return across_keys::conflict(&self.history, &crossing).map(forbidden);
+        }
+
+        if self.has_cycle && self.obstacle.is_none() {
+            let search =
+                self.joint_search.get_or_insert_with(|| JointSearch::new(&self.history, &self.keys, &self.orders));
+            if !search.advance(units.max(1).into()) {
+                return None;
+            }
+            match search.key_orders() {
+                Some(orders) => self.orders = orders,
+                None => self.obstacle = Some(Obstacle::EqualTimes),
+            }
+        }
+        Some(self.assessment())
+    }
+
+    /// Lists the earliest crossings at which the keys' orders are not known to fit together.
+    fn list_crossings(&mut self) {
+        let mut crossings = Vec::new();
+        if self.keys.len() > 1 {
+            let is_held_up = across_keys::held_up(&self.history, &self.orders);
+            let lacks_an_order = self.orders.len() < self.keys.len();
+            self.has_cycle = is_held_up.contains(&true);
+
+            crossings = across_keys::crossings(&self.history);
+            crossings.retain(|crossing| lacks_an_order || crossing.iter().any(|op| is_held_up[*op]));
+            crossings.drain(..crossings.len().saturating_sub(CROSSING_BUDGET / self.history.ops.len()));
+        }
+        self.crossings = Some(crossings);
     }
 
     fn assessment(&mut self) -> Assessment {
@@ -122,7 +158,7 @@ impl Job for LongCheck {
 
     fn advance(&mut self, units: u32) -> Option<Assessment> {
         let Some(mut search) = self.search.take().or_else(|| self.next_search()) else {
-            return self.check_a_crossing();
+            return self.check_across_keys(units);
         };
         match search.advance(units.max(1).into()) {
             Some(finding) => {

@@ -29,6 +29,7 @@
 mod across_keys;
 mod explain;
 pub mod generate;
+mod joint_search;
 mod lanes;
 mod long;
 mod notation;
@@ -158,6 +159,8 @@ pub enum Obstacle {
     TooConcurrent,
     /// The search ran out of steps.
     Budget,
+    /// Too many operations on different keys meet at equal times.
+    EqualTimes,
 }
 
 /// One client's order of the operations that it can see.
@@ -280,6 +283,7 @@ impl Obstacle {
             Obstacle::TooLong => "Above 16 operations, only linearizability is checked.",
             Obstacle::TooConcurrent => "More than 64 operations on one key are in progress at once.",
             Obstacle::Budget => "There were too many orders to try.",
+            Obstacle::EqualTimes => "Too many operations on different keys have equal times. Record finer times.",
         }
     }
 }

@@ -26,7 +26,7 @@ pub(super) const INITIAL: u32 = 0;
 /// Stands for every value that nothing compares with.
 const UNOBSERVED: u32 = u32::MAX;
 /// How many cheap checks count as one step.
-const CHECKS_PER_STEP: usize = 16;
+pub(super) const CHECKS_PER_STEP: usize = 16;
 
 /// What an operation requires of the register's value.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub(super) enum Test {
 }
 
 impl Test {
-    fn accepts(self, value: u32) -> bool {
+    pub fn accepts(self, value: u32) -> bool {
         match self {
             Test::Any => true,
             Test::Is(expected) => value == expected,

@@ -1,6 +1,8 @@
 //! Histories whose clock is so coarse that many times are equal.
 
-use faultline_model::consistency::{Evidence, FULL_BUDGET, History, Model, QUICK_BUDGET, Record, Verdict, assess};
+use faultline_model::consistency::{
+    Evidence, FULL_BUDGET, History, Model, Obstacle, QUICK_BUDGET, Record, Verdict, assess,
+};
 
 use super::{arbitrary, check_key_orders, check_long, compare_searches, oracle, parse};
 
@@ -39,6 +41,21 @@ fn equal_times_order_only_one_clients_own_operations() {
             assert_eq!(verdicts.map(Verdict::is_allowed), [Some(is_allowed); 2], "{text}");
         }
     }
+}
+
+#[test]
+fn a_crowded_instant_is_allowed_only_if_the_keys_orders_fit_together() {
+    // Five pairs of clients each write one key, and at the same instant go on to read the other.
+    let verdicts = |read: u8| {
+        let pair =
+            |[x, y]: [&str; 2]| format!("P{x}: W({x})1@0..2 R({y}){read}@2..4; P{y}: W({y})1@0..2 R({x}){read}@2..4;");
+        let pairs = [["a", "b"], ["c", "d"], ["e", "f"], ["g", "h"], ["i", "j"]].map(pair);
+        check_long(&parse(&pairs.concat())).verdicts
+    };
+
+    assert_eq!(verdicts(1), [Verdict::Allowed; 6]);
+    assert_eq!(verdicts(0)[0], Verdict::Undecided(Obstacle::EqualTimes));
+    assert_eq!(verdicts(0).map(Verdict::is_allowed), [None; 6]);
 }
 
 #[test]

@@ -83,8 +83,30 @@ fn check_evidence(history: &History, Assessment { model, evidence, .. }: &Assess
     }
 }
 
-/// Checks that the keys' orders are linearizations, and that their points lie within the operations.
+/// Merges the keys' orders into one that keeps real time and program order, as far as that is possible.
+fn interleaved(history: &History, orders: &[Vec<usize>]) -> Vec<usize> {
+    let precedes = |a: usize, b: usize| {
+        let (first, second) = (&history.ops[a], &history.ops[b]);
+        !first.is_timed_out() && (first.end < second.start || (first.client == second.client && a < b))
+    };
+
+    let mut rests: Vec<&[usize]> = orders.iter().map(Vec::as_slice).collect();
+    let mut merged = Vec::new();
+    loop {
+        let is_free = |op: &usize| !rests.iter().copied().flatten().any(|other| precedes(*other, *op));
+        let Some(key) = rests.iter().position(|rest| rest.first().is_some_and(is_free)) else { return merged };
+        merged.push(rests[key][0]);
+        rests[key] = &rests[key][1..];
+    }
+}
+
+/// Checks that the keys' orders are linearizations that fit together, and that their points lie within the operations.
 fn check_key_orders(history: &History, orders: &[Vec<usize>]) {
+    if orders.len() > 1 {
+        let order = interleaved(history, orders);
+        assert!(oracle::is_witness(history, Model::Linearizable, &order), "{}", history.to_text(" ; "));
+    }
+
     for order in orders {
         let Some(key) = order.first().map(|op| &history.ops[*op].key) else { continue };
         let mut one_key = history.clone();

@@ -122,7 +122,13 @@ impl Attempt {
 
     /// Returns whether it has been handed in, or its time has run out by `now`.
     pub fn is_over(&self, now: u64) -> bool {
-        self.submitted_at.is_some() || self.clock.tick(now).left_ms(self.config().limit_ms()) == 0
+        self.submitted_at.is_some() || self.is_timed_out(now)
+    }
+
+    /// Returns whether its time has run out before it was handed in, or by `now` if it has not been.
+    pub(super) fn is_timed_out(&self, now: u64) -> bool {
+        let clock = if self.submitted_at.is_some() { self.clock } else { self.clock.tick(now) };
+        clock.left_ms(self.config().limit_ms()) == 0
     }
 
     /// Dates a change that is about to be made.

@@ -29,13 +29,32 @@ pub struct Report<'a> {
     pub answers: &'a [ShownAnswer],
     /// One grade per question, in order.
     pub grades: Vec<Grade>,
+    /// Whether another attempt at the same questions has run out of time.
+    is_other_timed_out: bool,
 }
 
 impl<'a> Report<'a> {
     pub fn new(sitting: &'a Sitting) -> Report<'a> {
         let Sitting { attempt, version, answers } = sitting;
         let grades = sitting.items().iter().zip(answers).map(|(item, answer)| item.grade(answer.response.as_ref()));
-        Report { config: &version.config, questions: &version.questions, attempt, answers, grades: grades.collect() }
+        Report {
+            config: &version.config,
+            questions: &version.questions,
+            attempt,
+            answers,
+            grades: grades.collect(),
+            is_other_timed_out: false,
+        }
+    }
+
+    /// Takes account of the browser's `others` at this exam. A student whose time has run out could otherwise start
+    /// afresh, hand in at once and read the right answers.
+    #[must_use]
+    pub fn beside(self, others: &[&Attempt], now: u64) -> Report<'a> {
+        // The fingerprint includes the time limit, so the attempt that has the extra time is not held back.
+        let mut at_same_paper = others.iter().filter(|other| other.paper.fingerprint == self.attempt.paper.fingerprint);
+        let is_other_timed_out = at_same_paper.any(|other| other.is_timed_out(now));
+        Report { is_other_timed_out, ..self }
     }
 
     /// Returns (right answers, answers asked for).
@@ -72,7 +91,9 @@ impl<'a> Report<'a> {
 
     /// Returns whether the right answers may be shown. Homework whose time ran out may yet be given extra time.
     pub fn shows_key(&self) -> bool {
-        !(self.config.is_homework() && self.is_timed_out())
+        // A link that has lost its title still opens the attempt.
+        let is_homework = self.config.is_homework() || self.attempt.config().is_homework();
+        !(is_homework && (self.is_timed_out() || self.is_other_timed_out))
     }
 
     /// Formats the time taken.
@@ -90,13 +111,19 @@ impl<'a> Report<'a> {
         format!("Exam {}, seed {seed}, {questions}{marks}, {limit}", self.questions.fingerprint)
     }
 
-    /// Converts the answers to cards into reviews. Unanswered questions are skipped, since they may not have been read. The result
-    /// is deterministic, so recording it twice has no effect.
+    /// Iterates over the answers that count as practice. An unanswered question may not have been read. While the key
+    /// is withheld none counts, because the Quiz would ask the missed questions again and correct them.
+    fn practised(&self) -> impl Iterator<Item = (&'a Item, &Grade)> {
+        let shows_key = self.shows_key();
+        self.items().filter(move |(_, grade)| shows_key && grade.given.is_some())
+    }
+
+    /// Converts the answers to cards into reviews. The result is deterministic, so recording it twice has no effect.
     pub fn reviews(&self, utc_offset_min: i16) -> Vec<Review> {
         let Some(submitted_at) = self.attempt.submitted_at else { return Vec::new() };
 
         let mut reviews = Vec::new();
-        for (item, grade) in self.items().filter(|(_, grade)| grade.given.is_some()) {
+        for (item, grade) in self.practised() {
             let Some(question) = item.card() else { continue };
             reviews.push(Review {
                 card: question.card.id.clone(),
@@ -113,7 +140,7 @@ impl<'a> Report<'a> {
     /// Saves the results of the parts of problems that were answered. Saving them twice has no effect.
     pub fn record_problems(&self) {
         let Some(submitted_at) = self.attempt.submitted_at else { return };
-        for (item, grade) in self.items().filter(|(_, grade)| grade.given.is_some()) {
+        for (item, grade) in self.practised() {
             if let ExamTask::Part(part) = &item.task {
                 part.kind.record(part.index, grade.is_right, submitted_at);
             }
@@ -137,9 +164,11 @@ impl<'a> Report<'a> {
         for (topic, n_right, n) in self.by_topic() {
             text += &format!("{}: {n_right} of {n}\n", topic.title);
         }
+
+        let shows_key = self.shows_key();
         for (item, grade) in self.items() {
             text += &item_text(item, grade);
-            if self.shows_key() {
+            if shows_key {
                 text += &key_text(item, grade);
             }
         }
@@ -190,7 +219,10 @@ pub fn format_duration(ms: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::study::exam::question_set::tests::{paper, question_set, report_text, right_response, sitting};
+    use crate::study::exam::Version;
+    use crate::study::exam::question_set::tests::{
+        config, paper, pose, question_set, report_text, right_response, sitting,
+    };
     use crate::study::progress::Progress;
     use crate::study::question::{QuestionKind, Response};
 
@@ -246,16 +278,55 @@ mod tests {
         assert!(text.contains("   run: availability d=a 99.9% | b 99.9%&beta=5\n"), "{text}");
     }
 
+    const EXAM: &str = "seed=7&n=1&minutes=5&topics=reliability&questions=number-parallel&homework=a";
+    const LIMIT_MS: u64 = 300_000;
+
+    fn homework() -> String {
+        format!("{EXAM}&title=A")
+    }
+
+    /// Returns an attempt with a wrong answer, which has ended after `spent_ms`.
+    fn ended(query: &str, spent_ms: u64) -> Attempt {
+        let mut attempt = Attempt::begin(paper(query), 0);
+        attempt.answer(&question_set(query).items[0], Some(Response::Text("1 %".into())));
+        attempt.clock = attempt.clock.tick(spent_ms);
+        attempt.submitted_at = Some(spent_ms);
+        attempt
+    }
+
+    /// Asserts whether the key is on the page, in the text, and on its way to the Quiz.
+    fn check_key(report: &Report, is_shown: bool) {
+        let ways = [report.shows_key(), report.text("").contains("   right: "), !report.reviews(0).is_empty()];
+        assert_eq!(ways, [is_shown; 3], "{}", report.text(""));
+    }
+
     #[test]
     fn only_homework_that_ran_out_of_time_withholds_the_key() {
-        for (title, spent_ms, shows_key) in [("&title=A", 300_000, false), ("&title=A", 9, true), ("", 300_000, true)] {
-            let mut attempt = Attempt::begin(paper(&format!("seed=7&n=3&minutes=5&topics=cap{title}")), 0);
-            attempt.clock = attempt.clock.tick(spent_ms);
-            attempt.submitted_at = Some(spent_ms);
+        check_key(&Report::new(&sitting(&ended(&homework(), LIMIT_MS))), false);
+        check_key(&Report::new(&sitting(&ended(&homework(), 9))), true);
+        check_key(&Report::new(&sitting(&ended(EXAM, LIMIT_MS))), true);
+    }
 
-            let text = Report::new(&sitting(&attempt)).text("");
-            assert_eq!(text.contains("   right: "), shows_key, "{text}");
+    #[test]
+    fn a_link_without_the_title_does_not_show_the_key() {
+        let attempt = ended(&homework(), LIMIT_MS);
+        let version = Version::new(&config(EXAM), &question_set(EXAM), &attempt, pose).unwrap();
+        check_key(&Report::new(&Sitting::new(attempt, version)), false);
+    }
+
+    #[test]
+    fn starting_afresh_does_not_show_the_key_but_using_the_extra_time_does() {
+        let timed_out = ended(&homework(), LIMIT_MS);
+        let left_running = Attempt::begin(paper(&homework()), 0);
+        let in_time = ended(&homework(), 9);
+
+        let afresh = sitting(&in_time);
+        for (other, is_shown) in [(&timed_out, false), (&left_running, false), (&in_time, true)] {
+            check_key(&Report::new(&afresh).beside(&[other], LIMIT_MS), is_shown);
         }
+
+        let extended = sitting(&ended(&homework().replace("minutes=5", "minutes=10"), LIMIT_MS + 9));
+        check_key(&Report::new(&extended).beside(&[&timed_out], LIMIT_MS), true);
     }
 
     #[test]

@@ -54,17 +54,15 @@ impl ProgressHandle {
         self.join(&[review]);
     }
 
-    /// Records reviews that may already be in the log, possibly as undone. Returns whether any was new.
-    pub fn record_all(&self, reviews: &[Review]) -> bool {
+    /// Records reviews that may already be in the log, possibly as undone.
+    pub fn record_all(&self, reviews: &[Review]) {
         let known = self.progress.reviews();
         let is_known = |review: &Review| {
             known.binary_search_by(|known| (known.at, &known.card).cmp(&(review.at, &review.card))).is_ok()
         };
-        let is_new = !reviews.iter().all(is_known);
-        if is_new {
+        if !reviews.iter().all(is_known) {
             self.join(reviews);
         }
-        is_new
     }
 
     fn join(&self, reviews: &[Review]) {

@@ -334,3 +334,47 @@ test("ticking a server moves none of the buttons", async ({ page }) => {
   await expect(selection.getByRole("button", { pressed: true })).toHaveCount(4);
   expect(await places()).toEqual(before);
 });
+
+const HOMEWORK = "exam/?seed=7&n=1&minutes=5&topics=reliability&questions=number-parallel&title=Week+3&homework=a";
+
+/** Answers the homework wrongly, and lets its time run out. */
+async function runOutOfTime(page, link) {
+  await page.clock.install();
+  await begin(page, link);
+  await question(page).getByRole("textbox").fill("1 %");
+  await page.clock.fastForward("05:01");
+  await expect(page.getByText("your teacher may give you extra time")).toBeVisible();
+}
+
+test("homework that ran out of time keeps its right answers from the Quiz and from a fresh attempt", async ({ page }) => {
+  const reviews = () => page.evaluate(() => localStorage.getItem("faultline.progress") ?? "");
+  const review = page.getByRole("button", { name: "Review my mistakes" });
+  await runOutOfTime(page, HOMEWORK);
+  await expect(review).toHaveCount(0);
+
+  await page.getByRole("button", { name: "Start afresh" }).click();
+  await page.getByRole("button", { name: "Begin" }).click();
+  await question(page).getByRole("textbox").fill("2 %");
+  await handIn(page);
+  await expect(page.getByText("may give another attempt in this browser extra time")).toBeVisible();
+  await expect(review).toHaveCount(0);
+  expect(await reviews()).not.toContain("number-parallel");
+
+  await page.getByRole("button", { name: /^Open: No name/ }).click();
+  await expect(page.getByText("Time ran out.")).toBeVisible();
+  await begin(page, HOMEWORK.replace("minutes=5", "minutes=10"));
+  await handIn(page);
+  await expect(review).toBeVisible();
+  await expect.poll(reviews).toMatch(/\nnumber-parallel,\d+,again,/);
+});
+
+test("embedded homework that ran out of time tells its host the answers, but not the right ones", async ({ page }) => {
+  await page.addInitScript(() => {
+    window.answers = [];
+    document.addEventListener("faultline", ({ detail }) => detail.type === "answer" && window.answers.push(detail));
+  });
+  await runOutOfTime(page, `${HOMEWORK}&embed=1`);
+  await expect
+    .poll(() => page.evaluate(() => window.answers))
+    .toEqual([expect.objectContaining({ card: "number-parallel", correct: false, expected: null })]);
+});

@@ -37,7 +37,7 @@ use crate::platform::navigation::{Location, Site, current_location, use_site};
 use crate::platform::query::Query;
 use crate::platform::route::Route;
 use crate::study::decks::{DecksHandle, use_decks};
-use crate::study::exam::{ExamConfig, PracticeHistory, QuestionSet, Report, received_link};
+use crate::study::exam::{AttemptId, ExamConfig, PracticeHistory, QuestionSet, Report, received_link};
 use crate::study::progress::activity::use_activity;
 use crate::study::progress::{self, use_progress};
 use crate::study::question::AnswerText;
@@ -64,29 +64,28 @@ pub fn ExamPage() -> Html {
     let (config, questions) = use_questions(config, &decks, is_ready, !has_seed);
     let attempt = use_attempt(&config, questions.clone());
     use_record_reviews(&attempt);
+    use_post_answers(&attempt);
     use_focus(&attempt, reviewed_position);
     use_decks_in_address(&site);
     use_card_keys();
     let is_submitted = attempt.submitted_at().is_some();
     use_glossary(is_submitted);
 
-    match attempt.sitting.as_deref() {
-        None => {
-            let heading = dynamic_text(config.name().to_owned());
-            let setup = ExamSetup { site, config, attempt: attempt.clone(), questions };
-            let warnings = if scope.is_loaded { &*warnings } else { &[] };
-            let body = landing_page(&setup, warnings, loading.view());
-            html! { <div key="setup" class="page exam"><h1 tabindex="-1" dir="auto">{ heading }</h1>{ body }</div> }
-        }
-        Some(sitting) if sitting.attempt.submitted_at.is_some() => {
-            let report = Report::new(sitting);
-            match reviewed_position.filter(|at| report.shows_key() && *at < sitting.answers.len()) {
-                Some(at) => review::review(&site, &report, at),
-                None => report::report(&site, &report, &attempt),
-            }
-        }
-        Some(_) => html! { <in_progress::ExamPaper handle={attempt.clone()} /> },
+    if let Some(report) = attempt.report() {
+        return match reviewed_position.filter(|at| report.shows_key() && *at < report.answers.len()) {
+            Some(at) => review::review(&site, &report, at),
+            None => report::report(&site, &report, &attempt),
+        };
     }
+    if attempt.sitting.is_some() {
+        return html! { <in_progress::ExamPaper handle={attempt.clone()} /> };
+    }
+
+    let heading = dynamic_text(config.name().to_owned());
+    let setup = ExamSetup { site, config, attempt, questions };
+    let warnings = if scope.is_loaded { &*warnings } else { &[] };
+    let body = landing_page(&setup, warnings, loading.view());
+    html! { <div key="setup" class="page exam"><h1 tabindex="-1" dir="auto">{ heading }</h1>{ body }</div> }
 }
 
 /// Loads an exam's cards and problems. Returns whether all have loaded, and the state of what is loading.
@@ -165,17 +164,29 @@ fn use_random_seed(has_exam: bool) -> Option<u64> {
 fn use_record_reviews(attempt: &AttemptHandle) {
     let handle = use_progress();
     let is_loaded = *handle.status != progress::StorageStatus::NotLoaded;
-    let sitting = attempt.sitting.clone();
+    let attempt = attempt.clone();
 
-    use_effect_with((attempt.submitted_at(), is_loaded), move |&(submitted_at, is_loaded)| {
-        let Some(sitting) = sitting else { return };
-        if !is_loaded || submitted_at.is_none() {
-            return;
+    use_effect_with((attempt.submitted_at(), is_loaded), move |_| {
+        if is_loaded && let Some(report) = attempt.report() {
+            report.record_problems();
+            handle.record_all(&report.reviews(browser::local_time().utc_offset_min));
         }
+    });
+}
 
-        let report = Report::new(&sitting);
-        report.record_problems();
-        if handle.record_all(&report.reviews(browser::local_time().utc_offset_min)) {
+/// Posts the answers to the host page when the attempt on screen ends, and not when its result is opened again.
+#[hook]
+fn use_post_answers(attempt: &AttemptHandle) {
+    let in_progress = use_mut_ref(|| None::<AttemptId>);
+    if let Some(sitting) = attempt.sitting.as_deref().filter(|sitting| sitting.attempt.submitted_at.is_none()) {
+        *in_progress.borrow_mut() = Some(sitting.attempt.id());
+    }
+
+    let attempt = attempt.clone();
+    use_effect_with(attempt.submitted_at(), move |_| {
+        let Some(report) = attempt.report() else { return };
+        let has_just_ended = in_progress.borrow_mut().take().is_some_and(|id| report.attempt.has_id(&id));
+        if has_just_ended {
             post_answers(&report);
         }
     });
@@ -198,6 +209,7 @@ fn use_focus(attempt: &AttemptHandle, reviewed: Option<usize>) {
 
 /// Posts each answer of a submitted exam to the host page.
 fn post_answers(report: &Report) {
+    let shows_key = report.shows_key();
     for (item, grade) in report.items() {
         let given = grade.given.as_ref().map(AnswerText::plain);
         let texts = [
@@ -206,7 +218,7 @@ fn post_answers(report: &Report) {
             ("topic", Some(item.topic().id.to_owned())),
             ("rating", given.is_some().then(|| if grade.is_right { "good" } else { "again" }.to_owned())),
             ("given", given),
-            ("expected", Some(grade.right.plain())),
+            ("expected", shows_key.then(|| grade.right.plain())),
         ];
         let texts = texts.map(|(name, text)| (name, text.map_or(JsValue::NULL, JsValue::from)));
         let values: Vec<(&str, JsValue)> = texts.into_iter().chain([("correct", grade.is_right.into())]).collect();

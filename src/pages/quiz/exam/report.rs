@@ -75,7 +75,8 @@ fn lead(report: &Report) -> String {
         text += " Time ran out.";
     }
     if !report.shows_key() {
-        text += " The right answers are not shown, because your teacher may give you extra time.";
+        let who = if report.is_timed_out() { "you" } else { "another attempt in this browser" };
+        text += &format!(" The right answers are not shown, because your teacher may give {who} extra time.");
     } else if report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some()) {
         text += " What you answered wrongly will come up again in the Quiz.";
     }

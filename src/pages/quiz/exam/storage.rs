@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::problem_code::pose;
 use crate::platform::browser;
 use crate::study::exam::{
-    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Sitting, Version, exam_id,
+    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
 };
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
@@ -64,6 +64,12 @@ impl Reducible for AttemptState {
 impl AttemptHandle {
     pub fn submitted_at(&self) -> Option<u64> {
         self.sitting.as_ref()?.attempt.submitted_at
+    }
+
+    /// Grades the attempt on screen, once it has been handed in.
+    pub fn report(&self) -> Option<Report<'_>> {
+        let sitting = self.sitting.as_deref().filter(|sitting| sitting.attempt.submitted_at.is_some())?;
+        Some(Report::new(sitting).beside(&self.others_at_this_exam(), browser::local_time().at))
     }
 
     /// Returns the id of the attempt that the page is about.

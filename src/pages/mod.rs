@@ -25,7 +25,7 @@ use self::teach::work_backup::WorkBackupReminder;
 use crate::content::TextBundle;
 use crate::platform::route::Route;
 use crate::study::progress::{ProgressProvider, StorageBanner};
-use crate::ui::storage_warning::storage_warnings;
+use crate::ui::storage_warning::{program_warnings, storage_warnings};
 
 pub use labs::lab::lab_page;
 pub use not_found::not_found;
@@ -146,7 +146,9 @@ pub fn teaching_page(route: &Route) -> Option<Html> {
 /// Renders the protocol editor or the run file player.
 pub fn protocol_editor_page(route: &Route) -> Option<Html> {
     match route {
-        Route::ProtocolEditor => Some(html! { <write::ProtocolEditorPage /> }),
+        Route::ProtocolEditor => Some(
+            html! { <ProgressProvider banner={StorageBanner(program_warnings)}><write::ProtocolEditorPage /></ProgressProvider> },
+        ),
         Route::Play => Some(html! { <write::play::PlayPage /> }),
         _ => None,
     }

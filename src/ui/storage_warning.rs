@@ -14,6 +14,8 @@ use crate::study::progress::{ProgressHandle, StorageStatus};
 
 /// Maximum number of corrupt lines displayed. The downloaded file has them all.
 const N_LINES_SHOWN: usize = 20;
+const SAVE_ANSWERS: &str = "Save my answers";
+const SAVE_PROGRAMS: &str = "Save my programs";
 
 /// Renders all current warnings; usually none.
 pub fn storage_warnings(handle: &ProgressHandle) -> Html {
@@ -21,9 +23,14 @@ pub fn storage_warnings(handle: &ProgressHandle) -> Html {
         <div class="keeping">
             { status_warning(handle) }
             { for handle.quarantined.iter().map(|(store, text)| corrupt_lines_notice(handle, store, text)) }
-            { if handle.is_backup_due { backup_reminder(handle) } else { placeholder() } }
+            { backup_reminder(handle, "Back up your answers", SAVE_ANSWERS) }
         </div>
     }
+}
+
+/// Renders those that concern the protocol editor, which reports blocked or full storage itself.
+pub fn program_warnings(handle: &ProgressHandle) -> Html {
+    html! { <div class="keeping">{ backup_reminder(handle, "Back up your programs", SAVE_PROGRAMS) }</div> }
 }
 
 fn status_warning(handle: &ProgressHandle) -> Html {
@@ -46,26 +53,30 @@ fn status_warning(handle: &ProgressHandle) -> Html {
              version. Until then, new answers are saved beside the others.",
         ),
     };
-    notice(title, html! { <><p>{ explanation }</p><p class="actions">{ backup_button(handle) }</p></> })
+    notice(title, html! { <><p>{ explanation }</p><p class="actions">{ backup_button(handle, SAVE_ANSWERS) }</p></> })
 }
 
 /// Renders the button that downloads a backup.
-fn backup_button(handle: &ProgressHandle) -> Html {
+fn backup_button(handle: &ProgressHandle, name: &'static str) -> Html {
     let handle = handle.clone();
-    button("Save my answers", Callback::from(move |_| drop(backup::download(&handle))))
+    button(name, Callback::from(move |_| drop(backup::download(&handle))))
 }
 
-fn backup_reminder(handle: &ProgressHandle) -> Html {
+fn backup_reminder(handle: &ProgressHandle, title: &'static str, button_name: &'static str) -> Html {
+    if !handle.is_backup_due {
+        return placeholder();
+    }
+
     let later = handle.clone();
-    let explanation = "You have studied for a week, and this browser may delete its data without asking. Save your \
-                       answers as a file.";
+    let explanation =
+        "Your work is stored only in this browser, which may delete it without asking. Save it as a file.";
     let buttons = html! {
         <p class="actions">
-            { backup_button(handle) }
+            { backup_button(handle, button_name) }
             { button("Remind me in a week", Callback::from(move |_| later.postpone_backup())) }
         </p>
     };
-    notice("Back up your answers", html! { <><p>{ explanation }</p>{ buttons }</> })
+    notice(title, html! { <><p>{ explanation }</p>{ buttons }</> })
 }
 
 /// Renders the notice for quarantined lines that could not be parsed, with buttons to download or discard them.

@@ -9,6 +9,7 @@ use crate::study::decks::{UserDeck, use_decks};
 use crate::study::own::drafts::{DraftStorage, Kind};
 use crate::study::own::sent_deck::is_sent;
 use crate::study::progress::backup_reminder::{backed_up_at, is_overdue};
+use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::use_progress;
 use crate::ui::notice::notice;
 use crate::ui::widgets::button;
@@ -55,7 +56,7 @@ pub fn WorkBackupReminder() -> Html {
 fn is_due(decks: &[UserDeck]) -> bool {
     let drafts = [Kind::Story, Kind::Course].into_iter().flat_map(DraftStorage::list).map(|draft| draft.saved_at);
     let own_decks = decks.iter().filter(|deck| !is_sent(deck)).map(|deck| deck.at);
-    let backed_up_at = backed_up_at();
+    let backed_up_at = backed_up_at(&LocalStorage);
     let now = browser::local_time().at;
     drafts.chain(own_decks).any(|changed_at| is_overdue(changed_at, backed_up_at, now))
 }

@@ -11,7 +11,8 @@ use crate::platform::browser::IS_BROWSER;
 use crate::platform::browser::storage::StorageError;
 use crate::platform::embed;
 use crate::study::programs::{Program, ProgramTab, SavedProgram};
-use crate::study::progress::storage::{LocalStorage, Storage};
+use crate::study::progress::backup_reminder::WorkStorage;
+use crate::study::progress::storage::Storage;
 use crate::study::progress::storage_events::use_storage_listener;
 
 /// The storage of a prerendered page, and of an embed whose host has not enabled it.
@@ -32,7 +33,7 @@ impl Storage for NoStorage {
 }
 
 pub fn storage() -> &'static dyn Storage {
-    if IS_BROWSER && !embed::is_storage_disabled() { &LocalStorage } else { &NoStorage }
+    if IS_BROWSER && !embed::is_storage_disabled() { &WorkStorage } else { &NoStorage }
 }
 
 /// The saved programs of the task on screen. Changing them does not re-render the page.

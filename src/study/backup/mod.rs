@@ -12,7 +12,7 @@ use super::exam::{AttemptTab, Attempts, ImportOutcome, Imported};
 use super::own::drafts::{self, DraftStorage, Kind};
 use super::programs;
 use super::progress::ProgressHandle;
-use super::progress::storage::{DECKS, EXAM, Storage};
+use super::progress::storage::{DECKS, EXAM, PROGRAM_KEY_PREFIX, Storage};
 use crate::platform::browser::storage::StorageError;
 
 /// The outcome of [`restore`]. The numbers count what was new.
@@ -46,7 +46,7 @@ pub fn work_lines(storage: &dyn Storage, keys: Vec<String>, unsaved_decks: Optio
     };
     texts.extend(EXAM.read_all(storage).unwrap_or_default());
     let own =
-        keys.into_iter().filter(|key| [programs::KEY_PREFIX, drafts::KEY_PREFIX].iter().any(|it| key.starts_with(it)));
+        keys.into_iter().filter(|key| [PROGRAM_KEY_PREFIX, drafts::KEY_PREFIX].iter().any(|it| key.starts_with(it)));
     texts.extend(own.filter_map(|key| storage.read(&key).ok()?.map(|text| (key, text))));
     lines::to_lines(&texts)
 }

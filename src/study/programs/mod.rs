@@ -8,5 +8,5 @@ mod saved;
 mod tab;
 
 pub use program::Program;
-pub use saved::{KEY_PREFIX, SavedProgram, restore};
+pub use saved::{SavedProgram, restore};
 pub use tab::ProgramTab;

@@ -16,10 +16,8 @@
 
 use super::Program;
 use crate::platform::browser::storage::StorageError;
-use crate::study::progress::storage::Storage;
+use crate::study::progress::storage::{PROGRAM_KEY_PREFIX, Storage};
 
-/// The start of every storage key that holds a program.
-pub const KEY_PREFIX: &str = "faultline.write.";
 const OTHER_INFIX: &str = ".other.";
 const PREVIOUS_SUFFIX: &str = ".before";
 const HEADER: &str = "faultline-program,";
@@ -42,7 +40,7 @@ pub struct SavedProgram {
 impl SavedProgram {
     /// Loads the state of the task with this id. It is empty if storage is blocked.
     pub fn read(storage: &dyn Storage, id: &str) -> SavedProgram {
-        let key = format!("{KEY_PREFIX}{id}");
+        let key = format!("{PROGRAM_KEY_PREFIX}{id}");
         let (program, is_solved) = read(storage, &key);
         let mut saved = SavedProgram { program, is_solved, ..SavedProgram::default() };
         saved.previous = read(storage, &format!("{key}{PREVIOUS_SUFFIX}")).0;
@@ -52,7 +50,7 @@ impl SavedProgram {
 
     /// Writes the current program last, so that it is overwritten only once its copy has been saved.
     pub(super) fn write(&self, storage: &dyn Storage, id: &str) -> Result<(), StorageError> {
-        let key = format!("{KEY_PREFIX}{id}");
+        let key = format!("{PROGRAM_KEY_PREFIX}{id}");
         for (index, other) in self.others.iter().enumerate() {
             write_version(storage, &other_key(&key, index + 1), Some(other))?;
         }
@@ -79,7 +77,7 @@ impl SavedProgram {
 /// # Errors
 /// Returns a `StorageError`. No stored program is lost in that case.
 pub fn restore(storage: &dyn Storage, key: &str, text: &str) -> Result<Option<bool>, StorageError> {
-    let Some(name) = key.strip_prefix(KEY_PREFIX) else { return Ok(None) };
+    let Some(name) = key.strip_prefix(PROGRAM_KEY_PREFIX) else { return Ok(None) };
     if is_newer(text) {
         return Ok(None);
     }

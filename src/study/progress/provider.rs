@@ -22,6 +22,8 @@ use super::tab_sync::{Quarantined, TabState};
 use super::{activity, backup_reminder};
 use crate::content::Topic;
 use crate::platform::browser::{self, storage};
+use crate::platform::embed;
+use crate::platform::navigation::Site;
 
 /// File name of a backup.
 pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";
@@ -233,7 +235,7 @@ impl PartialEq for StorageBanner {
 
 #[derive(Properties, PartialEq)]
 pub struct ProgressProviderProps {
-    /// Set by pages that ask cards.
+    /// Set by pages that ask cards, and by the protocol editor.
     #[prop_or_default]
     pub banner: Option<StorageBanner>,
     pub children: Html,
@@ -270,14 +272,19 @@ pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
 }
 
 /// If a backup would be due, requests persistent storage once per visit and enables the reminder if that is refused.
+///
+/// It checks on each navigation, so that the reminder never moves a question or a program that is being worked on. An
+/// embed has no room for it, and no page that could import the backup.
 #[hook]
 fn use_backup_reminder(state: &UseReducerHandle<ProviderState>, is_shown: bool) {
-    let should_check = is_shown && state.tab.status.is_persisted() && state.is_backup_due.is_none();
+    let navigation_id = use_context::<Site>().map(|site| site.navigation_id);
+    let should_check =
+        is_shown && !embed::is_in_frame() && state.tab.status.is_persisted() && state.is_backup_due.is_none();
     let state = state.clone();
-    use_effect_with(should_check, move |should_check| {
-        if *should_check
-            && backup_reminder::is_due(&state.tab.progress, backup_reminder::backed_up_at(), browser::local_time().at)
-        {
+
+    use_effect_with((should_check, navigation_id), move |&(should_check, _)| {
+        let now = browser::local_time().at;
+        if should_check && backup_reminder::is_due(&LocalStorage, &storage::keys(), &state.tab.progress, now) {
             spawn_local(async move {
                 let is_backup_due = !browser::request_persistent_storage().await;
                 state.dispatch(Action::PersistenceChecked { is_backup_due });

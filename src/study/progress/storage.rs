@@ -90,6 +90,9 @@ pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallbac
 pub const ACTIVITY: StoredDocument =
     StoredDocument { key: "faultline.activity", fallback_key: "faultline.activity.v1" };
 
+/// The start of every storage key that holds a program.
+pub const PROGRAM_KEY_PREFIX: &str = "faultline.write.";
+
 /// All stored texts of one document, as (key, text).
 pub type StoredTexts = Vec<(String, String)>;
 

@@ -1,5 +1,6 @@
 // The answers as a file, and as what the browser keeps: nothing is lost or overwritten without a word.
 import { readFileSync } from "node:fs";
+import { protocolEditor } from "../pages/protocol-editor.js";
 import { expect, open, ready, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
@@ -93,7 +94,7 @@ test("a damaged line is set aside and said on every page that asks cards, until 
   await expect(note).toBeHidden();
 });
 
-test("a week of answers without a backup brings a reminder, unless the browser promises to keep them", async ({ page }) => {
+test("answers without a backup bring a reminder, unless the browser promises to keep them", async ({ page }) => {
   const answer = "reliability-planned-maintenance,1764000000000,good,,,\n";
   await page.addInitScript(() => {
     // The empty page that a tab begins with has none.
@@ -119,8 +120,9 @@ test("a week of answers without a backup brings a reminder, unless the browser p
   await expect(note).toBeHidden();
 });
 
-test("an author's work asks for persistent storage, and brings a reminder a week after that is refused", async ({ page }) => {
-  await page.addInitScript(() => {
+/** Refuses persistent storage, and marks the page that has asked for it. */
+const refusePersistence = (page) =>
+  page.addInitScript(() => {
     const manager = globalThis.StorageManager?.prototype;
     if (!manager) return;
     manager.persist = async () => {
@@ -128,13 +130,46 @@ test("an author's work asks for persistent storage, and brings a reminder a week
       return false;
     };
   });
+
+test("a program asks for persistent storage, and brings a reminder after the first sitting", async ({ page }) => {
+  await refusePersistence(page);
+  const note = message(page, "Back up your programs");
+  await open(page, "write/?c=wait-for-two");
+  await protocolEditor(page).program.fill("// mine");
+  await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
+  await expect(note).toBeHidden();
+
+  await page.clock.setFixedTime(Date.now() + 3_600_000);
+  await page.getByRole("navigation", { name: "Challenges" }).getByRole("link").first().click();
+  const download = page.waitForEvent("download");
+  await note.getByRole("button", { name: "Save my programs" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toContain("// mine");
+  await expect(note).toBeHidden();
+});
+
+test("an unfinished homework asks for persistent storage, and brings a reminder after the first sitting", async ({ page }) => {
+  await refusePersistence(page);
+  const note = message(page, "Back up your answers");
+  await open(page, "exam/?seed=7&n=4&minutes=none&topics=cap&title=Week+3");
+  await expect(page.locator("html")).not.toHaveAttribute("data-asked-to-persist");
+  await page.getByRole("button", { name: "Begin" }).click();
+  await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
+  await expect(note).toBeHidden();
+
+  await page.clock.setFixedTime(Date.now() + 3_600_000);
+  await open(page, "quiz/");
+  await expect(note).toBeVisible();
+});
+
+test("an author's work asks for persistent storage, and brings a reminder if that is refused", async ({ page }) => {
+  await refusePersistence(page);
   const note = message(page, "Back up your work");
   await open(page, "teachers/course/");
   await expect(page.locator("html")).not.toHaveAttribute("data-asked-to-persist");
   await page.getByLabel("Name of your course").fill("Week 1");
   await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
   await expect(note).toBeHidden();
-  await page.clock.setFixedTime(Date.now() + 8 * 24 * 3_600_000);
+  await page.clock.setFixedTime(Date.now() + 3_600_000);
   for (const path of ["deck/", "teachers/course/", "teachers/"]) {
     await open(page, path);
     await expect(note).toBeVisible();

@@ -11,6 +11,7 @@ use crate::platform::browser;
 use crate::study::exam::{
     Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
 };
+use crate::study::progress::backup_reminder::WorkStorage;
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
 
@@ -99,7 +100,7 @@ impl AttemptHandle {
             None => Attempt::begin(paper, now),
         };
         self.dispatch(move |state| {
-            state.tab.begin(&LocalStorage, attempt);
+            state.tab.begin(&WorkStorage, attempt);
             state.set_aside = None;
         });
     }
@@ -108,7 +109,7 @@ impl AttemptHandle {
     pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
         let Some(sitting) = self.sitting.clone() else { return };
         let now = browser::local_time().at;
-        self.dispatch(move |state| sitting.update(&mut state.tab, &LocalStorage, now, update));
+        self.dispatch(move |state| sitting.update(&mut state.tab, &WorkStorage, now, update));
     }
 
     pub fn submit(&self) {

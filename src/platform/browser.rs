@@ -67,6 +67,20 @@ fn is_single_file() -> Option<bool> {
     Some(document()?.document_element()?.get_attribute("data-root")?.ends_with(HASH_ROUTE_PREFIX))
 }
 
+/// Returns the page's URL if it is in a frame, and any page around it has another origin.
+pub fn cross_origin_frame_url() -> Option<String> {
+    let own = window()?;
+    let mut frame = own.clone();
+    loop {
+        let parent = frame.parent().ok()?.filter(|parent| *parent != frame)?;
+        // The browser hides a frame's element if that is in a page of another origin.
+        if frame.frame_element().ok().flatten().is_none() {
+            return own.location().href().ok();
+        }
+        frame = parent;
+    }
+}
+
 /// Resolves a site path to an absolute URL.
 pub fn absolute_url(path: &str) -> String {
     resolve_url(path).map_or_else(String::new, |url| url.href())

@@ -30,6 +30,8 @@ const EVENT_NAME: &str = "faultline";
 thread_local! {
     /// The embed options in the initial URL. Empty for a standalone page.
     static EMBED_QUERY: RefCell<String> = const { RefCell::new(String::new()) };
+    /// The initial URL, if another site shows the page in a frame. Later ones may lack the decks that came in it.
+    static FRAME_URL: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 /// Splits a query into the page's query and the embed options. Without `embed=1`, the only embed option is `preset`.
@@ -47,6 +49,7 @@ pub fn split(query: &str) -> (String, String) {
 /// Stores the embed options of the initial URL.
 pub fn init(query: &str) {
     EMBED_QUERY.set(split(query).1);
+    FRAME_URL.set(browser::cross_origin_frame_url());
 }
 
 /// Returns whether the page has any embed options.
@@ -57,6 +60,13 @@ pub fn is_embedded() -> bool {
 /// Returns whether the page is in a host's iframe. A standalone page can have a preset too.
 pub fn is_in_frame() -> bool {
     option("embed").is_some()
+}
+
+/// Returns the link that another site has opened in a frame, although it is no embed. An LMS does so with ordinary links.
+///
+/// Browsers keep such a frame's storage apart from that of a tab, and Safari deletes it when it quits.
+pub fn framed_link() -> Option<String> {
+    if is_in_frame() { None } else { FRAME_URL.with_borrow(Clone::clone) }
 }
 
 /// Returns whether a lab may open with its story: on a standalone page, or in an embed with no lock, goal or preset.

@@ -1,5 +1,5 @@
-//! Warnings about the persistence of the student's answers: blocked or full storage, corrupt lines and an overdue
-//! backup. They appear above every flashcard page until the student deals with them.
+//! Warnings about the persistence of the student's answers: blocked or full storage, corrupt lines, another site's
+//! frame and an overdue backup. They appear above every flashcard page until the student deals with them.
 
 use yew::prelude::*;
 
@@ -23,14 +23,14 @@ pub fn storage_warnings(handle: &ProgressHandle) -> Html {
         <div class="keeping">
             { status_warning(handle) }
             { for handle.quarantined.iter().map(|(store, text)| corrupt_lines_notice(handle, store, text)) }
-            { backup_reminder(handle, "Back up your answers", SAVE_ANSWERS) }
+            { loss_warning(handle, "Back up your answers", SAVE_ANSWERS) }
         </div>
     }
 }
 
 /// Renders those that concern the protocol editor, which reports blocked or full storage itself.
 pub fn program_warnings(handle: &ProgressHandle) -> Html {
-    html! { <div class="keeping">{ backup_reminder(handle, "Back up your programs", SAVE_PROGRAMS) }</div> }
+    html! { <div class="keeping">{ loss_warning(handle, "Back up your programs", SAVE_PROGRAMS) }</div> }
 }
 
 fn status_warning(handle: &ProgressHandle) -> Html {
@@ -62,11 +62,28 @@ fn backup_button(handle: &ProgressHandle, name: &'static str) -> Html {
     button(name, Callback::from(move |_| drop(backup::download(&handle))))
 }
 
-fn backup_reminder(handle: &ProgressHandle, title: &'static str, button_name: &'static str) -> Html {
-    if !handle.is_backup_due {
-        return placeholder();
+/// Says so if the browser may delete work that has been saved.
+fn loss_warning(handle: &ProgressHandle, reminder_title: &'static str, button_name: &'static str) -> Html {
+    if let Some(link) = embed::framed_link() {
+        return new_tab_offer(link, backup_button(handle, button_name));
     }
+    if handle.is_backup_due { backup_reminder(handle, reminder_title, button_name) } else { placeholder() }
+}
 
+fn new_tab_offer(link: String, backup_button: Html) -> Html {
+    let explanation = "Your browser keeps work that you do here apart from your other work, and may delete it when it \
+                       closes. Work in a new tab instead. If you have already begun here, save your work as a file, and \
+                       import it there under Quiz, Settings and backup.";
+    let actions = html! {
+        <p class="actions">
+            <a key="new-tab" class="button primary" href={link} target="_blank" rel="noopener">{ "Open in a new tab" }</a>
+            { backup_button }
+        </p>
+    };
+    notice("This page is inside another site", html! { <><p>{ explanation }</p>{ actions }</> })
+}
+
+fn backup_reminder(handle: &ProgressHandle, title: &'static str, button_name: &'static str) -> Html {
     let later = handle.clone();
     let explanation =
         "Your work is stored only in this browser, which may delete it without asking. Save it as a file.";

@@ -8,6 +8,7 @@ use super::other_attempts::{attempts_at_this_exam, mismatch_notice, other_exam};
 use super::storage::AttemptHandle;
 use crate::platform::browser;
 use crate::platform::course_path::in_course_order;
+use crate::platform::embed;
 use crate::platform::navigation::{Link, Site};
 use crate::platform::query::{QueryWarning, value_of};
 use crate::platform::route::Route;
@@ -27,6 +28,8 @@ const TIMED: &str = "The clock starts when you press Begin, and keeps running if
 const UNTIMED: &str = "You can close the page, and continue later from this link. This browser keeps your answers.";
 const UNSAVED: &str =
     "Your answers cannot be saved, because storage is full or blocked. Keep this page open until you have handed in.";
+const FRAMED: &str =
+    "If you begin inside this site, do not close your browser before you have sent or saved your result.";
 
 /// An exam that has not begun.
 #[derive(Clone)]
@@ -116,7 +119,9 @@ fn lead(config: &ExamConfig, questions: &QuestionSet) -> Html {
 
 fn begin_button(setup: &ExamSetup) -> Html {
     let is_older = matches!(setup.attempt.mismatched, Some((_, Mismatch::OlderLink)));
-    let class = classes!((!is_older).then_some("primary"));
+    // In a frame, a notice above the page offers a new tab. Begin remains, because the host may forbid new tabs.
+    let is_advised = !is_older && embed::framed_link().is_none();
+    let class = classes!(is_advised.then_some("primary"));
     let has_questions = setup.n_questions().is_some_and(|n| n > 0);
 
     html! {
@@ -133,6 +138,7 @@ fn rules(setup: &ExamSetup) -> Html {
     let closing = match config.minutes {
         _ if !setup.attempt.can_save => UNSAVED,
         Some(_) => TIMED,
+        None if embed::framed_link().is_some() => FRAMED,
         None => UNTIMED,
     };
     let has_own_numbers = config.has_own_numbers && setup.questions().is_some_and(|questions| questions.varies);

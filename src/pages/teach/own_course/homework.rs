@@ -21,6 +21,8 @@ use crate::ui::widgets::{checkbox, dynamic_text, hint, status};
 
 const ON_CORRECTING: &str = "After a correction, send this link again. Students keep their answers, and their reports \
                              still form one table. For another week’s questions, add a homework.";
+const IN_AN_LMS: &str =
+    "In your LMS, set the link to open in a new tab. Inside a frame, a browser may lose the answers.";
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct HomeworkFormProps {
@@ -110,6 +112,7 @@ pub fn HomeworkForm(form: &HomeworkFormProps) -> Html {
             { checkbox("numbers", "Different numbers for each student".to_owned(), config.has_own_numbers, move |is_on| on_numbers.emit(is_on)) }
             { hint(variation(&questions, config.has_own_numbers)) }
             <div class="exam-link">{ for link }</div>
+            { hint(IN_AN_LMS) }
             { hint(ON_CORRECTING) }
             <p><button type="button" class="plain" onclick={form.on_delete.clone()}>{ "Delete this homework" }</button></p>
         </div>

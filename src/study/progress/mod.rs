@@ -37,6 +37,8 @@ mod settings;
 pub mod storage;
 pub mod storage_events;
 mod tab_sync;
+#[cfg(test)]
+pub mod test_support;
 
 pub use plan::Plan;
 pub use provider::{BACKUP_FILE_NAME, ProgressHandle, ProgressProvider, StorageBanner, use_progress};

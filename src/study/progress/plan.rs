@@ -1,6 +1,7 @@
 //! The revision plan, and what importing a backup does to it.
 
-use super::selected_topics::SelectedTopics;
+use super::review_log::{Progress, ProgressError};
+use super::selected_topics::{self, SelectedTopics};
 use super::settings::StudySettings;
 use crate::platform::local_date::Day;
 
@@ -11,9 +12,35 @@ pub struct Plan {
     pub topics: SelectedTopics,
 }
 
+/// What a backup adds to a student's progress.
+pub(super) struct ProgressImport {
+    /// Its reviews, and settings that have the right exam date after a merge with the student's.
+    pub progress: Progress,
+    /// Its unreadable lines.
+    pub corrupt: String,
+    /// The student's topics after the import.
+    pub topics: SelectedTopics,
+    /// Its plan, if the student has another one.
+    pub other_plan: Option<Plan>,
+}
+
+impl ProgressImport {
+    /// Reads a backup for a student with these `settings` and `topics`.
+    pub(super) fn parse(text: &str, settings: StudySettings, topics: &[String]) -> Result<Self, ProgressError> {
+        let (mut progress, corrupt) = Progress::parse(text)?;
+        let own = Plan { exam: settings.exam, topics: topics.to_vec() };
+        let in_backup =
+            Plan { exam: progress.settings.exam, topics: selected_topics::from_backup(text).unwrap_or_default() };
+
+        let (plan, other_plan) = own.import(in_backup);
+        progress.settings = plan.apply_to(settings.max(progress.settings));
+        Ok(ProgressImport { progress, corrupt, topics: plan.topics, other_plan })
+    }
+}
+
 impl Plan {
     /// Returns the plan that holds after importing a backup, and the backup's plan if the student has to choose.
-    pub(super) fn import(self, in_backup: Plan) -> (Plan, Option<Plan>) {
+    fn import(self, in_backup: Plan) -> (Plan, Option<Plan>) {
         if self == Plan::default() {
             return (in_backup, None);
         }
@@ -23,7 +50,7 @@ impl Plan {
     }
 
     /// Returns `settings` with this plan's date. If that is a change, they win a merge with the original.
-    pub(super) fn apply_to(&self, settings: StudySettings) -> StudySettings {
+    fn apply_to(&self, settings: StudySettings) -> StudySettings {
         if settings.exam == self.exam {
             return settings;
         }

@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::plan::Plan;
+use super::plan::{Plan, ProgressImport};
 use super::review::Review;
 use super::review_log::{MergeStats, Progress, ProgressError};
 use super::selected_topics::{self, SelectedTopics};
@@ -94,17 +94,13 @@ impl ProgressHandle {
     /// # Errors
     /// Returns a `ProgressError` and changes nothing if the file is not a usable backup.
     pub fn import(&self, text: &str) -> Result<(MergeStats, Option<Plan>), ProgressError> {
-        let (mut imported, corrupt) = Progress::parse(text)?;
+        let ProgressImport { progress, corrupt, topics, other_plan } =
+            ProgressImport::parse(text, self.progress.settings, &self.selected_topics)?;
         activity::import(text).map_err(ProgressError::TooNew)?;
 
-        let own = Plan { exam: self.progress.settings.exam, topics: (*self.selected_topics).clone() };
-        let topics = selected_topics::from_backup(text).unwrap_or_default();
-        let (plan, other_plan) = own.import(Plan { exam: imported.settings.exam, topics });
-        imported.settings = plan.apply_to(self.progress.settings.max(imported.settings));
-
-        let stats = (*self.progress).clone().join(&imported);
-        self.state.dispatch(Action::Join(imported, corrupt));
-        self.set_selected_topics(plan.topics);
+        let stats = (*self.progress).clone().join(&progress);
+        self.state.dispatch(Action::Join(progress, corrupt));
+        self.set_selected_topics(topics);
         Ok((stats, other_plan))
     }
 

@@ -1,9 +1,10 @@
 //! Plays a term in any order: a lecturer sets, corrects and repackages homeworks, while a student answers on two
-//! devices, exchanges backups and hands in.
+//! devices, plans their revision, exchanges backups and hands in.
 //!
 //! Beside each device, the test notes what the student has answered, in words. After every event, each
 //! homework must show those answers, and no others. At the end, so must each of its earlier versions.
 //! The class's tables must then mark those answers by the deck's latest right answers.
+//! Each device must also have the revision plan that was chosen there, or else the first that a backup has brought.
 //! `tests/e2e/unit/` does the same for the state of a package.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +14,7 @@ use proptest::test_runner::RngSeed;
 
 use super::homework_tests::{COURSE, ExamPage, correct_key, report_text, wrong_choices};
 use super::tests::Browser;
+use crate::platform::local_date::Day;
 use crate::study::backup;
 use crate::study::class_results::{Inbox, Marker, Source};
 use crate::study::decks::UserDeck;
@@ -21,6 +23,7 @@ use crate::study::exam::{Attempt, AttemptTab, Change, ExamConfig, Item, Report, 
 use crate::study::own::course;
 use crate::study::own::sent_deck::Channel;
 use crate::study::progress::fault_tests::FakeStorage;
+use crate::study::progress::{Plan, test_support as progress};
 use crate::study::question::Response;
 
 /// The site's questions that homeworks and the package choose from. All have numbers that differ between students.
@@ -32,6 +35,9 @@ const LOOKALIKES: [&str; 3] = ["nothing", "Faultline: 1 of 1 right in 2 s", "Nam
 /// A word in each card's question, as it is first misspelt and as it is corrected.
 const TYPOS: [(&str, &str); 3] = [("replca", "replica"), ("majorty", "majority"), ("leese", "lease")];
 const REWORDING: &str = "Now: ";
+/// The dates and topics of revision plans. A plan may lack either, and choosing neither deletes it.
+const EXAM_DATES: [&str; 3] = ["", "2027-01-15", "2027-02-20"];
+const PLAN_TOPICS: [&[&str]; 3] = [&[], &["cap"], &["quorums", "cap"]];
 
 #[derive(Debug, Clone, Copy)]
 enum Event {
@@ -46,6 +52,8 @@ enum Event {
     AddTopic,
     Repackage,
     Answer,
+    PlanRevision,
+    ChangeStudySettings,
     ExchangeBackup,
     HandIn,
 }
@@ -69,6 +77,8 @@ struct Device {
     given: BTreeMap<Place, BTreeSet<Given>>,
     /// The ids of the homeworks on whose result the student has typed their name.
     named: BTreeSet<String>,
+    /// The revision plan that the student expects here.
+    plan: Plan,
 }
 
 struct Term {
@@ -113,7 +123,12 @@ impl Term {
 
         match event {
             Event::Answer => self.answer(device, &link, question, choice),
-            Event::ExchangeBackup => self.exchange_backup(device),
+            Event::PlanRevision => self.plan_revision(device, question, choice),
+            // These settings are saved with the exam date, and the later ones win a merge.
+            Event::ChangeStudySettings => {
+                progress::update_settings(&self.devices[device].disk, self.now, |settings| settings.new_per_day += 1);
+            }
+            Event::ExchangeBackup => self.exchange_backup(device, choice.is_multiple_of(3)),
             Event::HandIn => self.hand_in(device, &link),
             Event::Repackage => self.repackage(question),
             _ => self.edit_course(event, picks[1], question),
@@ -196,11 +211,20 @@ impl Term {
         page.update(&device.disk, self.now, |attempt| attempt.answer(item, Some(response)));
     }
 
-    fn exchange_backup(&mut self, from: usize) {
+    fn plan_revision(&mut self, device: usize, date: usize, topics: usize) {
+        let device = &mut self.devices[device];
+        let topics = PLAN_TOPICS[topics % PLAN_TOPICS.len()].iter().map(|id| (*id).to_owned()).collect();
+        device.plan = Plan { exam: Day::parse(EXAM_DATES[date % EXAM_DATES.len()]), topics };
+        progress::save_plan(&device.disk, self.now, &device.plan);
+    }
+
+    fn exchange_backup(&mut self, from: usize, accepts_plan: bool) {
         let [one, other] = &mut self.devices;
         let (from, to) = if from == 0 { (one, other) } else { (other, one) };
 
-        let (_, work) = backup::split(&backup::work_lines(&from.disk.view(), Vec::new(), None));
+        let file = progress::export(&from.disk) + &backup::work_lines(&from.disk.view(), Vec::new(), None);
+        let (progress_lines, work) = backup::split(&file);
+        let offered = progress::import(&to.disk, &progress_lines);
         let restored = backup::restore(&to.disk.view(), &work, &mut |_| Ok(0));
         assert!(!restored.has_unreadable && !restored.has_unsaved);
 
@@ -208,6 +232,18 @@ impl Term {
             to.given.entry(place.clone()).or_default().extend(given.iter().cloned());
         }
         to.named.extend(from.named.iter().cloned());
+
+        if to.plan == Plan::default() {
+            to.plan = from.plan.clone();
+        }
+        assert_eq!(progress::stored_plan(&to.disk), to.plan, "an import neither replaces nor mixes a plan");
+        let is_other_plan = from.plan != Plan::default() && from.plan != to.plan;
+        assert_eq!(offered.as_ref(), is_other_plan.then_some(&from.plan));
+
+        if accepts_plan && let Some(plan) = offered {
+            progress::save_plan(&to.disk, self.now, &plan);
+            to.plan = plan;
+        }
     }
 
     fn hand_in(&mut self, device: usize, link: &str) {
@@ -225,6 +261,10 @@ impl Term {
     }
 
     fn check_devices(&self, links: &[String]) {
+        for device in &self.devices {
+            assert_eq!(progress::stored_plan(&device.disk), device.plan);
+        }
+
         for link in links {
             let page = ExamPage::open(link);
             let homework = exam_id(link);
@@ -325,7 +365,9 @@ fn any_event() -> impl Strategy<Value = (Event, [usize; 4])> {
         4 => prop::sample::select(corrections),
         1 => Just(Repackage),
         10 => Just(Answer),
-        3 => Just(ExchangeBackup),
+        2 => Just(PlanRevision),
+        1 => Just(ChangeStudySettings),
+        4 => Just(ExchangeBackup),
         2 => Just(HandIn),
     ];
     (event, prop::array::uniform4(0..60_usize))
@@ -334,7 +376,7 @@ fn any_event() -> impl Strategy<Value = (Event, [usize; 4])> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
     #[test]
-    fn no_answer_is_lost_or_moved_during_a_term(events in prop::collection::vec(any_event(), 10..50)) {
+    fn no_answer_or_plan_is_lost_or_moved_during_a_term(events in prop::collection::vec(any_event(), 10..58)) {
         let mut term = Term::new();
         for (event, picks) in events {
             term.play(event, picks);

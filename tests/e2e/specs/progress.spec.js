@@ -213,3 +213,43 @@ test("answers given in another tab are merged at once, and forgotten in both", a
   await other.getByRole("link", { name: "Quiz", exact: true }).click();
   await expect(answered(other)).toHaveText(/^\d+ cards/);
 });
+
+/** Returns the lines of a backup that has only a revision plan. */
+const planned = (at, exam, topics) => `${HEAD}settings,${at},retention=90,new=10,exam=${exam}\nfaultline-progress-topics,${topics}\n`;
+const keptPlan = async (page) => [/exam=(.*)/.exec(await kept(page))?.[1], await kept(page, "faultline.progress.topics")];
+
+test("a backup's plan replaces the student's own only when they choose it", async ({ page }) => {
+  const use = page.getByRole("button", { name: "Use the backup’s plan" });
+  await open(page, SETTINGS);
+  await give(page, "january.csv", planned(1, "2099-01-15", "cap"));
+  await expect.poll(() => keptPlan(page)).toEqual(["2099-01-15", "cap"]);
+  await expect(message(page, "added from january.csv")).toBeVisible();
+  await expect(use).toHaveCount(0);
+
+  await give(page, "february.csv", planned(9, "2099-02-20", "reliability,quorums"));
+  await expect(message(page, "The backup has another revision plan")).toContainText("2 topics and an exam on 2099-02-20");
+  expect(await keptPlan(page)).toEqual(["2099-01-15", "cap"]);
+
+  await use.click();
+  await expect(message(page, "The backup’s plan has replaced yours.")).toBeVisible();
+  await expect(use).toHaveCount(0);
+  await expect(page.getByLabel("Import")).toBeFocused();
+  await page.reload();
+  await ready(page);
+  expect(await keptPlan(page)).toEqual(["2099-02-20", "reliability,quorums"]);
+});
+
+test("a backup that is cut off says so, and adds only its whole lines", async ({ page }) => {
+  const first = "reliability-wrong-basket,1764000000000,good,choice,,60\n";
+  const whole = `${HEAD}${first}reliability-always-503,1764000001000,good,choice,,60\n`;
+  await open(page, SETTINGS);
+  // What is left of the last line would be a valid answer from another time zone.
+  await give(page, "cut.csv", whole.slice(0, -2));
+  await expect(message(page, "1 answer added from cut.csv")).toContainText("The file is cut off in the middle of a line");
+  await expect.poll(() => kept(page)).toBe(HEAD + first);
+  expect(await kept(page, `${KEY}.aside`)).toBeNull();
+
+  await give(page, "whole.csv", whole);
+  await expect(message(page, "1 answer added from whole.csv; 1 was there already")).not.toContainText("cut off");
+  await expect.poll(() => kept(page)).toBe(whole);
+});

@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::plan::Plan;
+use super::plan::{Plan, ProgressImport};
 use super::review::Review;
 use super::review_log::{MergeStats, Progress, ProgressError};
 use super::selected_topics::{self, SelectedTopics};
@@ -22,6 +22,8 @@ use super::tab_sync::{Quarantined, TabState};
 use super::{activity, backup_reminder};
 use crate::content::Topic;
 use crate::platform::browser::{self, storage};
+use crate::platform::embed;
+use crate::platform::navigation::Site;
 
 /// File name of a backup.
 pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";
@@ -54,17 +56,15 @@ impl ProgressHandle {
         self.join(&[review]);
     }
 
-    /// Records reviews that may already be in the log, possibly as undone. Returns whether any was new.
-    pub fn record_all(&self, reviews: &[Review]) -> bool {
+    /// Records reviews that may already be in the log, possibly as undone.
+    pub fn record_all(&self, reviews: &[Review]) {
         let known = self.progress.reviews();
         let is_known = |review: &Review| {
             known.binary_search_by(|known| (known.at, &known.card).cmp(&(review.at, &review.card))).is_ok()
         };
-        let is_new = !reviews.iter().all(is_known);
-        if is_new {
+        if !reviews.iter().all(is_known) {
             self.join(reviews);
         }
-        is_new
     }
 
     fn join(&self, reviews: &[Review]) {
@@ -94,17 +94,13 @@ impl ProgressHandle {
     /// # Errors
     /// Returns a `ProgressError` and changes nothing if the file is not a usable backup.
     pub fn import(&self, text: &str) -> Result<(MergeStats, Option<Plan>), ProgressError> {
-        let (mut imported, corrupt) = Progress::parse(text)?;
+        let ProgressImport { progress, corrupt, topics, other_plan } =
+            ProgressImport::parse(text, self.progress.settings, &self.selected_topics)?;
         activity::import(text).map_err(ProgressError::TooNew)?;
 
-        let own = Plan { exam: self.progress.settings.exam, topics: (*self.selected_topics).clone() };
-        let topics = selected_topics::from_backup(text).unwrap_or_default();
-        let (plan, other_plan) = own.import(Plan { exam: imported.settings.exam, topics });
-        imported.settings = plan.apply_to(self.progress.settings.max(imported.settings));
-
-        let stats = (*self.progress).clone().join(&imported);
-        self.state.dispatch(Action::Join(imported, corrupt));
-        self.set_selected_topics(plan.topics);
+        let stats = (*self.progress).clone().join(&progress);
+        self.state.dispatch(Action::Join(progress, corrupt));
+        self.set_selected_topics(topics);
         Ok((stats, other_plan))
     }
 
@@ -235,7 +231,7 @@ impl PartialEq for StorageBanner {
 
 #[derive(Properties, PartialEq)]
 pub struct ProgressProviderProps {
-    /// Set by pages that ask cards.
+    /// Set by pages that ask cards, and by the protocol editor.
     #[prop_or_default]
     pub banner: Option<StorageBanner>,
     pub children: Html,
@@ -272,14 +268,19 @@ pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
 }
 
 /// If a backup would be due, requests persistent storage once per visit and enables the reminder if that is refused.
+///
+/// It checks on each navigation, so that the reminder never moves a question or a program that is being worked on. An
+/// embed has no room for it, and no page that could import the backup.
 #[hook]
 fn use_backup_reminder(state: &UseReducerHandle<ProviderState>, is_shown: bool) {
-    let should_check = is_shown && state.tab.status.is_persisted() && state.is_backup_due.is_none();
+    let navigation_id = use_context::<Site>().map(|site| site.navigation_id);
+    let should_check =
+        is_shown && !embed::is_in_frame() && state.tab.status.is_persisted() && state.is_backup_due.is_none();
     let state = state.clone();
-    use_effect_with(should_check, move |should_check| {
-        if *should_check
-            && backup_reminder::is_due(&state.tab.progress, backup_reminder::backed_up_at(), browser::local_time().at)
-        {
+
+    use_effect_with((should_check, navigation_id), move |&(should_check, _)| {
+        let now = browser::local_time().at;
+        if should_check && backup_reminder::is_due(&LocalStorage, &storage::keys(), &state.tab.progress, now) {
             spawn_local(async move {
                 let is_backup_due = !browser::request_persistent_storage().await;
                 state.dispatch(Action::PersistenceChecked { is_backup_due });

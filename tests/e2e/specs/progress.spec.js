@@ -1,5 +1,6 @@
 // The answers as a file, and as what the browser keeps: nothing is lost or overwritten without a word.
 import { readFileSync } from "node:fs";
+import { protocolEditor } from "../pages/protocol-editor.js";
 import { expect, open, ready, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
@@ -93,7 +94,7 @@ test("a damaged line is set aside and said on every page that asks cards, until 
   await expect(note).toBeHidden();
 });
 
-test("a week of answers without a backup brings a reminder, unless the browser promises to keep them", async ({ page }) => {
+test("answers without a backup bring a reminder, unless the browser promises to keep them", async ({ page }) => {
   const answer = "reliability-planned-maintenance,1764000000000,good,,,\n";
   await page.addInitScript(() => {
     // The empty page that a tab begins with has none.
@@ -119,8 +120,9 @@ test("a week of answers without a backup brings a reminder, unless the browser p
   await expect(note).toBeHidden();
 });
 
-test("an author's work asks for persistent storage, and brings a reminder a week after that is refused", async ({ page }) => {
-  await page.addInitScript(() => {
+/** Refuses persistent storage, and marks the page that has asked for it. */
+const refusePersistence = (page) =>
+  page.addInitScript(() => {
     const manager = globalThis.StorageManager?.prototype;
     if (!manager) return;
     manager.persist = async () => {
@@ -128,13 +130,46 @@ test("an author's work asks for persistent storage, and brings a reminder a week
       return false;
     };
   });
+
+test("a program asks for persistent storage, and brings a reminder after the first sitting", async ({ page }) => {
+  await refusePersistence(page);
+  const note = message(page, "Back up your programs");
+  await open(page, "write/?c=wait-for-two");
+  await protocolEditor(page).program.fill("// mine");
+  await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
+  await expect(note).toBeHidden();
+
+  await page.clock.setFixedTime(Date.now() + 3_600_000);
+  await page.getByRole("navigation", { name: "Challenges" }).getByRole("link").first().click();
+  const download = page.waitForEvent("download");
+  await note.getByRole("button", { name: "Save my programs" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toContain("// mine");
+  await expect(note).toBeHidden();
+});
+
+test("an unfinished homework asks for persistent storage, and brings a reminder after the first sitting", async ({ page }) => {
+  await refusePersistence(page);
+  const note = message(page, "Back up your answers");
+  await open(page, "exam/?seed=7&n=4&minutes=none&topics=cap&title=Week+3");
+  await expect(page.locator("html")).not.toHaveAttribute("data-asked-to-persist");
+  await page.getByRole("button", { name: "Begin" }).click();
+  await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
+  await expect(note).toBeHidden();
+
+  await page.clock.setFixedTime(Date.now() + 3_600_000);
+  await open(page, "quiz/");
+  await expect(note).toBeVisible();
+});
+
+test("an author's work asks for persistent storage, and brings a reminder if that is refused", async ({ page }) => {
+  await refusePersistence(page);
   const note = message(page, "Back up your work");
   await open(page, "teachers/course/");
   await expect(page.locator("html")).not.toHaveAttribute("data-asked-to-persist");
   await page.getByLabel("Name of your course").fill("Week 1");
   await expect(page.locator("html")).toHaveAttribute("data-asked-to-persist");
   await expect(note).toBeHidden();
-  await page.clock.setFixedTime(Date.now() + 8 * 24 * 3_600_000);
+  await page.clock.setFixedTime(Date.now() + 3_600_000);
   for (const path of ["deck/", "teachers/course/", "teachers/"]) {
     await open(page, path);
     await expect(note).toBeVisible();
@@ -177,4 +212,44 @@ test("answers given in another tab are merged at once, and forgotten in both", a
   await forget.click();
   await other.getByRole("link", { name: "Quiz", exact: true }).click();
   await expect(answered(other)).toHaveText(/^\d+ cards/);
+});
+
+/** Returns the lines of a backup that has only a revision plan. */
+const planned = (at, exam, topics) => `${HEAD}settings,${at},retention=90,new=10,exam=${exam}\nfaultline-progress-topics,${topics}\n`;
+const keptPlan = async (page) => [/exam=(.*)/.exec(await kept(page))?.[1], await kept(page, "faultline.progress.topics")];
+
+test("a backup's plan replaces the student's own only when they choose it", async ({ page }) => {
+  const use = page.getByRole("button", { name: "Use the backup’s plan" });
+  await open(page, SETTINGS);
+  await give(page, "january.csv", planned(1, "2099-01-15", "cap"));
+  await expect.poll(() => keptPlan(page)).toEqual(["2099-01-15", "cap"]);
+  await expect(message(page, "added from january.csv")).toBeVisible();
+  await expect(use).toHaveCount(0);
+
+  await give(page, "february.csv", planned(9, "2099-02-20", "reliability,quorums"));
+  await expect(message(page, "The backup has another revision plan")).toContainText("2 topics and an exam on 2099-02-20");
+  expect(await keptPlan(page)).toEqual(["2099-01-15", "cap"]);
+
+  await use.click();
+  await expect(message(page, "The backup’s plan has replaced yours.")).toBeVisible();
+  await expect(use).toHaveCount(0);
+  await expect(page.getByLabel("Import")).toBeFocused();
+  await page.reload();
+  await ready(page);
+  expect(await keptPlan(page)).toEqual(["2099-02-20", "reliability,quorums"]);
+});
+
+test("a backup that is cut off says so, and adds only its whole lines", async ({ page }) => {
+  const first = "reliability-wrong-basket,1764000000000,good,choice,,60\n";
+  const whole = `${HEAD}${first}reliability-always-503,1764000001000,good,choice,,60\n`;
+  await open(page, SETTINGS);
+  // What is left of the last line would be a valid answer from another time zone.
+  await give(page, "cut.csv", whole.slice(0, -2));
+  await expect(message(page, "1 answer added from cut.csv")).toContainText("The file is cut off in the middle of a line");
+  await expect.poll(() => kept(page)).toBe(HEAD + first);
+  expect(await kept(page, `${KEY}.aside`)).toBeNull();
+
+  await give(page, "whole.csv", whole);
+  await expect(message(page, "1 answer added from whole.csv; 1 was there already")).not.toContainText("cut off");
+  await expect.poll(() => kept(page)).toBe(whole);
 });

@@ -204,7 +204,7 @@ test("a released course keeps its link, and only a change to the package warns a
   await expect(warning).toBeVisible();
 });
 
-test("a package asks a question again or keeps its marks after its right answer has been corrected", async ({ page }) => {
+test("a package asks a question again after its right answer has been corrected, unless its marks are kept", async ({ page }) => {
   test.slow();
   await openCourseFile(page, saved("course-file-2-homework.toml"));
   const cardsOf = async () => {
@@ -223,14 +223,12 @@ test("a package asks a question again or keeps its marks after its right answer 
   await openHandout(page, "LMS package");
   await expect(form).toContainText("1 question has another right answer.");
   await expectNoViolations(page);
-  await button(form, "Ask again: How many replicas make a majority of five?").click();
-  await expect(form).toContainText("9 kept, 1 added and 1 removed");
   const after = await cardsOf();
   expect([after.length, after.filter((id) => !before.includes(id)).length]).toEqual([10, 1]);
+  await expect(form).not.toContainText("another right answer");
 
-  // A download leaves the next correction undecided.
   await openCourseFile(page, (await saveCourseFile(page)).replace(/(majority of five\?"\nanswer = )"4"/, '$1"5"'));
-  await cardsOf();
+  await openHandout(page, "LMS package");
   await button(form, "Keep the marks: How many replicas make a majority of five?").click();
   await expect(form).not.toContainText("another right answer");
   expect(await cardsOf()).toEqual(after);

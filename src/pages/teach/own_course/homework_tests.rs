@@ -1,6 +1,6 @@
 //! Follows single homeworks from the lecturer's course to a student's result, and those of earlier releases.
 
-use super::package_change::{PackageChange, next_record, with_marks_kept};
+use super::package_change::{PackageChange, PackageVersion, with_marks_kept};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::tests::Browser;
 use crate::content::{self, Topic};
@@ -10,7 +10,7 @@ use crate::study::class_results::{ClassResults, Correction, Inbox, Marker, Sourc
 use crate::study::decks::{DraftKind, UserDeck};
 use crate::study::exam::test_support::{pose, right_response};
 use crate::study::exam::{
-    Attempt, AttemptTab, Change, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
+    Askable, Attempt, AttemptTab, Change, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
     received_link,
 };
 use crate::study::own::course::{Course, Item};
@@ -117,12 +117,36 @@ impl Browser {
         self.scored().into_iter().map(|question| question.id).collect()
     }
 
-    fn scored(&self) -> Vec<ScoredQuestion> {
+    fn package_questions(&self) -> Vec<Askable> {
         let exam = self.course().value.package_exam();
-        let contents = self.contents();
-        let questions =
-            if exam.chosen.is_empty() { Vec::new() } else { contents.questions(&exam, &self.topics(exam.seed)) };
-        PackagedCourse::new(&contents, &questions, &self.course().value.handouts.package_asked_again).scored(&questions)
+        if exam.chosen.is_empty() {
+            return Vec::new();
+        }
+        self.contents().questions(&exam, &self.topics(exam.seed))
+    }
+
+    fn scored(&self) -> Vec<ScoredQuestion> {
+        let questions = self.package_questions();
+        let asked_again = self.course().value.handouts.package_asked_again;
+        PackagedCourse::new(&self.contents(), &questions, &asked_again).scored(&questions)
+    }
+
+    /// Makes the package score only these cards of the deck in [`COURSE`].
+    fn choose_package_cards(&self, cards: &[&str]) {
+        let ids: Vec<String> = cards.iter().map(|card| format!("own-week--{card}")).collect();
+        let chosen = self.contents().translate(ids.iter().map(String::as_str), [None, Some(sent_deck::Channel::Link)]);
+        self.edit(|course| course.choose_package_questions(chosen));
+    }
+
+    fn package_change(&self) -> Option<PackageChange> {
+        PackageChange::new(&self.course().value.handouts.last_package?, &self.scored())
+    }
+
+    /// Does what a download does to the course, and returns the ids that the package scores.
+    fn download_package(&self) -> Vec<String> {
+        let version = PackageVersion::new(&self.contents(), &self.package_questions(), &self.course().value.handouts);
+        self.edit(|course| version.save(&mut course.handouts));
+        self.package_scores()
     }
 }
 
@@ -258,31 +282,47 @@ fn a_released_package_keeps_its_questions_when_the_homework_changes() {
 }
 
 #[test]
-fn a_package_names_each_question_with_another_right_answer_until_it_is_asked_again() {
+fn a_package_asks_a_question_with_another_right_answer_again_unless_its_marks_are_kept() {
     let mut lecturer = Browser::with_file(RELEASED);
     lecturer.identify_homework();
-    let first = next_record("", &lecturer.scored());
+    let first = lecturer.download_package();
     lecturer.edit_deck(|deck| deck.cards[0].prompt.push('!'));
-    assert_eq!(PackageChange::new(&first, &lecturer.scored()), None);
+    assert_eq!(lecturer.package_change(), None);
 
     lecturer.edit_deck(|deck| deck.cards[0].answer = "4".to_owned());
     lecturer.edit_story(|story| {
         story.steps.iter_mut().flat_map(|step| &mut step.number).for_each(|it| it.answer.push('0'))
     });
-    let rekeyed = PackageChange::new(&first, &lecturer.scored()).unwrap().rekeyed;
-    assert_eq!(rekeyed.len(), 2);
-
-    // Downloading decides nothing, unlike keeping a question's marks.
-    let second = next_record(&first, &lecturer.scored());
-    assert_eq!(PackageChange::new(&second, &lecturer.scored()).unwrap().rekeyed, rekeyed);
-    let third = with_marks_kept(&second, &rekeyed[0]);
-    assert_eq!(PackageChange::new(&third, &lecturer.scored()).unwrap().rekeyed, rekeyed[1..]);
+    let change = lecturer.package_change().unwrap();
+    assert_eq!(change.rekeyed.len(), 2);
+    assert!(change.sentences()[1].contains("falls to 80"), "{:?}", change.sentences());
 
     let link = lecturer.link(0, 1);
-    lecturer.edit(|course| course.handouts.package_asked_again.extend(rekeyed.iter().map(|it| it.id.clone())));
-    let sentences = PackageChange::new(&first, &lecturer.scored()).unwrap().sentences();
-    assert_eq!(sentences[0], "The score will be out of 10 marks: 8 kept, 2 added and 2 removed.");
-    assert_eq!((sentences.len(), lecturer.link(0, 1)), (3, link));
+    let second = lecturer.download_package();
+    assert_eq!((second.len(), second.iter().filter(|id| !first.contains(id)).count()), (10, 2));
+    assert_eq!((lecturer.package_change(), lecturer.link(0, 1)), (None, link));
+
+    lecturer.edit_deck(|deck| deck.cards[0].answer = "4.0".to_owned());
+    let reworded = lecturer.package_change().unwrap().rekeyed.remove(0);
+    let record = with_marks_kept(&lecturer.course().value.handouts.last_package.unwrap(), &reworded);
+    lecturer.edit(|course| course.handouts.last_package = Some(record));
+    assert_eq!(lecturer.download_package(), second);
+}
+
+#[test]
+fn a_question_that_is_corrected_while_a_package_leaves_it_out_is_asked_again() {
+    let mut lecturer = Browser::with_file(COURSE);
+    lecturer.choose_package_cards(&["leader", "majority", "lease"]);
+    let first = lecturer.download_package();
+    lecturer.choose_package_cards(&["lease"]);
+    lecturer.download_package();
+    assert_eq!(lecturer.package_change(), None);
+
+    lecturer.edit_deck(|deck| correct_key(deck, 0));
+    lecturer.choose_package_cards(&["leader", "majority", "lease"]);
+    let last = lecturer.download_package();
+    assert_ne!(last[0], first[0]);
+    assert_eq!(last[1..], first[1..]);
 }
 
 #[test]

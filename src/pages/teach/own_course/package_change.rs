@@ -1,13 +1,18 @@
 //! Tells a lecturer what a package with other scored questions does to students' marks.
 //!
 //! A course records its last package as a list of hashes: `<id>` for each of the site's questions, and `<id>:<answer>`
-//! for each of the lecturer's own.
+//! for each of the lecturer's own. `-<id>:<answer>` is one that only an earlier package had.
 
 use std::collections::BTreeMap;
 
-use super::scored_questions::ScoredQuestion;
+use super::items::Contents;
+use super::scored_questions::{PackagedCourse, ScoredQuestion};
+use crate::study::exam::Askable;
+use crate::study::own::course::HandoutSettings;
 use crate::study::own::hashed_id;
 use crate::ui::format::{counted, percent_of, pluralise};
+
+const LEFT_OUT: &str = "-";
 
 /// The difference between the scored questions of two packages.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -15,37 +20,70 @@ pub struct PackageChange {
     n_kept: usize,
     n_added: usize,
     n_removed: usize,
-    /// The kept questions that have another right answer now.
+    /// The number of kept questions whose marks still apply.
+    n_unchanged: usize,
+    /// The questions that have another right answer than students were marked by.
     pub rekeyed: Vec<ScoredQuestion>,
 }
 
-/// The hash of each question's right answer, or nothing, by the hash of its id.
-type Record = BTreeMap<String, String>;
+/// What a course keeps about a package, so that the next one can follow it.
+pub struct PackageVersion {
+    /// See [`HandoutSettings::package_asked_again`].
+    pub asked_again: Vec<String>,
+    record: String,
+}
 
-fn parse(record: &str) -> Record {
-    let entries = record.split_whitespace().map(|entry| entry.split_once(':').unwrap_or((entry, "")));
-    entries.map(|(id, answer)| (id.to_owned(), answer.to_owned())).collect()
+/// What a record says about one question.
+struct RecordedQuestion {
+    /// The hash of the right answer that students were marked by. Empty for the site's questions.
+    answer: String,
+    /// Whether the last package scores it.
+    is_scored: bool,
+}
+
+/// The questions by the hashes of their ids.
+type Record = BTreeMap<String, RecordedQuestion>;
+
+fn parse(text: &str) -> Record {
+    let mut record = Record::new();
+    for entry in text.split_whitespace() {
+        let (id, answer) = entry.split_once(':').unwrap_or((entry, ""));
+        let question = RecordedQuestion { answer: answer.to_owned(), is_scored: !id.starts_with(LEFT_OUT) };
+        record.insert(id.trim_start_matches(LEFT_OUT).to_owned(), question);
+    }
+    record
 }
 
 fn write(record: &Record) -> String {
-    let entries =
-        record.iter().map(|(id, answer)| if answer.is_empty() { id.clone() } else { format!("{id}:{answer}") });
-    entries.collect::<Vec<_>>().join(" ")
+    let mut entries = Vec::new();
+    for (id, RecordedQuestion { answer, is_scored }) in record {
+        let prefix = if *is_scored { "" } else { LEFT_OUT };
+        let separator = if answer.is_empty() { "" } else { ":" };
+        entries.push(format!("{prefix}{id}{separator}{answer}"));
+    }
+    entries.join(" ")
 }
 
 fn answer_hash(question: &ScoredQuestion) -> String {
     question.own.as_ref().map(|own| hashed_id(&own.right_answer)).unwrap_or_default()
 }
 
-/// Returns the record of a package that follows the `last` one. A question keeps the right answer that students' marks
-/// were given for, until the lecturer has decided about those.
+fn is_rekeyed(record: &Record, question: &ScoredQuestion) -> bool {
+    record.get(&hashed_id(&question.id)).is_some_and(|recorded| recorded.answer != answer_hash(question))
+}
+
+/// Returns the record of a package that follows the `last` one.
 pub fn next_record(last: &str, scored: &[ScoredQuestion]) -> String {
-    let mut last = parse(last);
-    let mut record = Record::new();
+    let mut record = parse(last);
+
+    // An LMS keeps the marks for a question that is left out, and it may return with another right answer.
+    record.retain(|_, recorded| !recorded.answer.is_empty());
+    for recorded in record.values_mut() {
+        recorded.is_scored = false;
+    }
+
     for question in scored {
-        let id = hashed_id(&question.id);
-        let answer = last.remove(&id).unwrap_or_else(|| answer_hash(question));
-        record.insert(id, answer);
+        record.insert(hashed_id(&question.id), RecordedQuestion { answer: answer_hash(question), is_scored: true });
     }
     write(&record)
 }
@@ -53,8 +91,33 @@ pub fn next_record(last: &str, scored: &[ScoredQuestion]) -> String {
 /// Returns a record in which students' marks for a question hold for its present right answer.
 pub fn with_marks_kept(record: &str, question: &ScoredQuestion) -> String {
     let mut record = parse(record);
-    record.insert(hashed_id(&question.id), answer_hash(question));
+    if let Some(recorded) = record.get_mut(&hashed_id(&question.id)) {
+        recorded.answer = answer_hash(question);
+    }
     write(&record)
+}
+
+impl PackageVersion {
+    /// Plans a course's next package, which asks each question with another right answer again. `questions` are the
+    /// chosen ones.
+    pub fn new(contents: &Contents, questions: &[Askable], handouts: &HandoutSettings) -> PackageVersion {
+        let scored = |asked_again: &[String]| PackagedCourse::new(contents, questions, asked_again).scored(questions);
+        let last = handouts.last_package.as_deref().unwrap_or_default();
+        let before = parse(last);
+
+        let mut asked_again = handouts.package_asked_again.clone();
+        let rekeyed = scored(&asked_again).into_iter().filter(|question| is_rekeyed(&before, question));
+        asked_again.extend(rekeyed.map(|question| question.id));
+
+        let record = next_record(last, &scored(&asked_again));
+        PackageVersion { asked_again, record }
+    }
+
+    /// Makes this the course's last package.
+    pub fn save(&self, handouts: &mut HandoutSettings) {
+        handouts.package_asked_again.clone_from(&self.asked_again);
+        handouts.last_package = Some(self.record.clone());
+    }
 }
 
 impl PackageChange {
@@ -62,28 +125,24 @@ impl PackageChange {
     /// record is empty.
     pub fn new(record: &str, scored: &[ScoredQuestion]) -> Option<PackageChange> {
         let before = parse(record);
+        let was_scored = |id: &str| before.get(&hashed_id(id)).is_some_and(|recorded| recorded.is_scored);
+        let kept: Vec<&ScoredQuestion> = scored.iter().filter(|question| was_scored(&question.id)).collect();
+        let rekeyed: Vec<ScoredQuestion> = scored.iter().filter(|it| is_rekeyed(&before, it)).cloned().collect();
 
-        let mut n_kept = 0;
-        let mut rekeyed = Vec::new();
-        for question in scored {
-            let Some(answer_before) = before.get(&hashed_id(&question.id)) else { continue };
-            n_kept += 1;
-            if answer_hash(question) != *answer_before {
-                rekeyed.push(question.clone());
-            }
-        }
-
+        let n_kept = kept.len();
         let n_added = scored.len() - n_kept;
-        let n_removed = before.len().saturating_sub(n_kept);
+        let n_removed = before.values().filter(|recorded| recorded.is_scored).count().saturating_sub(n_kept);
         if before.is_empty() || n_added + n_removed + rekeyed.len() == 0 {
             return None;
         }
-        Some(PackageChange { n_kept, n_added, n_removed, rekeyed })
+
+        let n_unchanged = kept.iter().filter(|question| !is_rekeyed(&before, question)).count();
+        Some(PackageChange { n_kept, n_added, n_removed, n_unchanged, rekeyed })
     }
 
     /// Says what has changed, and what follows for students who have begun the earlier package.
     pub fn sentences(&self) -> Vec<String> {
-        let PackageChange { n_kept, n_added, n_removed, .. } = *self;
+        let PackageChange { n_kept, n_added, n_removed, n_unchanged, .. } = *self;
         let n_marks = n_kept + n_added;
         let mut sentences = Vec::new();
 
@@ -93,8 +152,15 @@ impl PackageChange {
                 pluralise(n_marks, "mark")
             ));
         }
-        if n_added > 0 {
-            let share = percent_of(n_kept as u64, n_marks as u64);
+        if !self.rekeyed.is_empty() {
+            sentences.push(format!(
+                "{} another right answer. The package asks such a question again, as a new one. If you have only \
+                 reworded an answer, keep its marks.",
+                counted(self.rekeyed.len() as u64, "question has", "questions have")
+            ));
+        }
+        if n_unchanged < n_marks {
+            let share = percent_of(n_unchanged as u64, n_marks as u64);
             sentences.push(format!(
                 "If you upload this over an earlier package, a student who had full marks falls to {share} until they \
                  answer what is new. A pass is not taken back."
@@ -106,13 +172,6 @@ impl PackageChange {
                  there is room, and count again if you put the questions back."
                     .to_owned(),
             );
-        }
-        if !self.rekeyed.is_empty() {
-            sentences.push(format!(
-                "{} another right answer. A package cannot mark an answer again, so students who have answered keep \
-                 their old mark, right or wrong. If you have done more than reword it, ask it again.",
-                counted(self.rekeyed.len() as u64, "question has", "questions have")
-            ));
         }
         sentences
     }
@@ -133,7 +192,7 @@ mod tests {
         assert_eq!(PackageChange::new("", &scored("a")), None);
 
         let change = PackageChange::new(&before, &scored("a d e f")).unwrap();
-        assert_eq!(change, PackageChange { n_kept: 1, n_added: 3, n_removed: 2, rekeyed: Vec::new() });
+        assert_eq!(change, PackageChange { n_kept: 1, n_added: 3, n_removed: 2, n_unchanged: 1, rekeyed: Vec::new() });
         assert!(change.sentences()[1].contains("falls to 25"), "{:?}", change.sentences());
     }
 }

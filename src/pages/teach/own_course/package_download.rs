@@ -3,13 +3,12 @@
 use yew::prelude::*;
 
 use super::items::Contents;
-use super::package_change::{PackageChange, next_record, with_marks_kept};
+use super::package_change::{PackageChange, PackageVersion, next_record, with_marks_kept};
 use super::package_request::{PackageSettings, request};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::state::CourseHandle;
 use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
 use crate::platform::browser;
-use crate::study::own::course::HandoutSettings;
 use crate::ui::format::pluralise;
 use crate::ui::notice::notice;
 use crate::ui::widgets::{hint, paragraph};
@@ -44,9 +43,8 @@ pub fn PackageDownload(props: &PackageDownloadProps) -> Html {
     let last_record = course.value.handouts.last_package.as_deref().unwrap_or_default();
     let onclick = {
         let props = props.clone();
-        let record = next_record(last_record, &scored);
         let maker = maker.clone();
-        Callback::from(move |_| download(&maker, props.clone(), record.clone()))
+        Callback::from(move |_| download(&maker, props.clone()))
     };
 
     let change = if *is_ready { PackageChange::new(last_record, &scored) } else { None };
@@ -89,30 +87,31 @@ fn warning(course: &CourseHandle, change: &PackageChange) -> Html {
 
 fn rekeyed_row(course: &CourseHandle, question: &ScoredQuestion) -> Html {
     let prompt = question.own.as_ref().map_or("", |own| &own.prompt);
-    let decide = |change: fn(&mut HandoutSettings, &ScoredQuestion)| {
+    let on_keep = {
         let question = question.clone();
         course.callback(move |course, _| {
-            course.change(|course| change(&mut course.handouts, &question));
+            course.change(|course| {
+                let record = &mut course.handouts.last_package;
+                *record = record.as_deref().map(|record| with_marks_kept(record, &question));
+            });
             browser::focus_after_render(".download-package".to_owned(), browser::focus_if_lost);
         })
     };
-    let on_ask_again = decide(|handouts, question| handouts.package_asked_again.push(question.id.clone()));
-    let on_keep = decide(|handouts, question| {
-        handouts.last_package = handouts.last_package.as_ref().map(|record| with_marks_kept(record, question));
-    });
 
     html! {
         <li key={question.id.clone()}>
             <bdi>{ prompt }</bdi>
-            <button type="button" aria-label={format!("Ask again: {prompt}")} onclick={on_ask_again}>{ "Ask again" }</button>
             <button type="button" aria-label={format!("Keep the marks: {prompt}")} onclick={on_keep}>{ "Keep the marks" }</button>
         </li>
     }
 }
 
-/// Makes and saves the package, and then keeps its `record` in the course.
-fn download(maker: &PackageMaker, props: PackageDownloadProps, record: String) {
+/// Makes and saves the package, and then records it in the course.
+fn download(maker: &PackageMaker, props: PackageDownloadProps) {
     let PackageDownloadProps { course, contents, settings, .. } = props;
+    let version = PackageVersion::new(&contents, &settings.questions, &course.value.handouts);
+    let settings = PackageSettings { asked_again: version.asked_again.clone(), ..settings };
+
     let request = request(&maker.root_url(), &contents, &settings).to_string();
-    maker.make(request, move || course.amend(|course| course.handouts.last_package = Some(record.clone())));
+    maker.make(request, move || course.amend(|course| version.save(&mut course.handouts)));
 }

@@ -241,6 +241,7 @@ test("the worksheet has the questions without their answers, and the slides name
   await share.panel.getByLabel("Show the answers").check();
   await page.emulateMedia({ media: "print" });
   await expect(sheet.getByText("✓")).toBeVisible();
+  await expect(sheet.locator("> ol > li").nth(1), "a later question has its own page").toHaveCSS("break-before", "page");
   await expect(page.getByRole("banner")).toBeHidden();
   await page.emulateMedia({ media: "screen" });
 

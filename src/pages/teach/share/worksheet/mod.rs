@@ -19,8 +19,8 @@ use crate::platform::share_request::ShareRequest;
 use crate::ui::format::join_words;
 use crate::ui::widgets::{checkbox, hint, status};
 
-const CHECK_OWN_STORY: &str =
-    "Later pictures and sentences continue the run, so untick any question that gives an earlier answer away.";
+const HAND_OUT_IN_TURN: &str =
+    "A later picture or sentence may answer an earlier question. Print on one side, and hand the pages out in turn.";
 
 #[derive(Properties, PartialEq)]
 pub struct WorksheetOutputProps {
@@ -31,7 +31,8 @@ pub struct WorksheetOutputProps {
 pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) -> Html {
     let site = use_site();
     let has_answers = use_state_eq(|| false);
-    let is_paged = use_state_eq(|| false);
+    // Only a built-in story says which of its tasks give others away.
+    let is_paged = use_state_eq(|| request.story.is_some());
     let tasks = use_memo((), |()| tasks(&site, request));
     let ticked_steps =
         use_state_eq(|| tasks.iter().filter(|task| !task.is_left_out).map(|task| task.step).collect::<Vec<_>>());
@@ -44,7 +45,7 @@ pub fn WorksheetOutput(WorksheetOutputProps { request }: &WorksheetOutputProps) 
     let form = html! {
         <>
             <p class="lead">{ "The questions on paper. Each picture stops before the answer." }</p>
-            { for request.story.is_some().then(|| hint(CHECK_OWN_STORY)) }
+            { for request.story.is_some().then(|| hint(HAND_OUT_IN_TURN)) }
             { switch("paged", "One question a page, to hand out in turn", &is_paged) }
             { switch("answers", "Show the answers", &has_answers) }
             <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>{ "Print" }</button>

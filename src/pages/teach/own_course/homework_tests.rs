@@ -1,6 +1,7 @@
 //! Follows single homeworks from the lecturer's course to a student's result, and those of earlier releases.
 
 use super::package_change::{PackageChange, PackageVersion, with_marks_kept};
+use super::package_request::{PackageSettings, request};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::tests::Browser;
 use crate::content::{self, Topic};
@@ -307,6 +308,26 @@ fn a_package_asks_a_question_with_another_right_answer_again_unless_its_marks_ar
     let record = with_marks_kept(&lecturer.course().value.handouts.last_package.unwrap(), &reworded);
     lecturer.edit(|course| course.handouts.last_package = Some(record));
     assert_eq!(lecturer.download_package(), second);
+}
+
+#[test]
+fn a_package_has_only_the_chosen_cards_of_a_deck() {
+    let other_deck =
+        "[[items]]\ndeck = '''\nid = 'exam'\n[[cards]]\nprompt = 'What is a quorum?'\nanswer = 'A set'\n'''\n";
+    let lecturer = Browser::with_file(&[COURSE, other_deck].concat());
+    lecturer.choose_package_cards(&["lease"]);
+
+    let settings = PackageSettings {
+        standard: "scorm12",
+        is_combined: true,
+        pass: "80",
+        questions: lecturer.package_questions(),
+        asked_again: Vec::new(),
+        seed: 0,
+    };
+    let package = request("", &lecturer.contents(), &settings).to_string();
+    let prompts = ["ends a lease", "takes writes", "a majority", "a quorum"];
+    assert_eq!(prompts.map(|prompt| package.contains(prompt)), [true, false, false, false]);
 }
 
 #[test]

@@ -174,6 +174,15 @@ impl Contents {
         sent
     }
 
+    /// Removes the decks' cards whose ids are not `chosen`, and the decks that have none left.
+    pub fn retain_cards(&mut self, chosen: &[String]) {
+        for deck in self.decks_mut() {
+            let topic = deck.topic_id();
+            deck.cards.retain(|card| chosen.contains(&format!("{topic}--{}", card.id)));
+        }
+        self.entries.retain(|entry| !matches!(entry, Entry::Deck(deck) if deck.cards.is_empty()));
+    }
+
     /// Returns the entries without those that repeat an earlier one.
     pub fn distinct(&self) -> impl Iterator<Item = &Entry> {
         let is_first = |(index, entry): &(usize, &Entry)| !self.entries[..*index].contains(entry);

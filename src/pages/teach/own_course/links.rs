@@ -37,10 +37,7 @@ pub fn exam_query(contents: &Contents, config: &ExamConfig, questions: &[Askable
     asked.entries = pairs.filter(|(own, _)| is_asked(own)).map(|(_, sent)| sent).collect();
 
     let chosen = contents.ids_in_links(questions);
-    for deck in asked.decks_mut() {
-        let topic = deck.topic_id();
-        deck.cards.retain(|card| chosen.contains(&format!("{topic}--{}", card.id)));
-    }
+    asked.retain_cards(&chosen);
 
     let entries: Vec<&Entry> = asked.distinct().collect();
     let topics: Vec<String> = entries.iter().filter_map(|entry| entry.topic_id()).collect();

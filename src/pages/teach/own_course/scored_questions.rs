@@ -33,6 +33,7 @@ pub struct PackagedCourse {
 
 impl PackagedCourse {
     /// Gives each question whose id is among `asked_again` another, so that students' marks for it no longer apply.
+    /// If there are chosen `questions`, the decks lose their other cards.
     pub fn new(contents: &Contents, questions: &[Askable], asked_again: &[String]) -> PackagedCourse {
         let mut chosen = contents.translate(questions.iter().map(|it| it.id()), [None, Some(Channel::Package)]);
         let mut contents = contents.sent(Channel::Package);
@@ -42,6 +43,10 @@ impl PackagedCourse {
                 Entry::Story { story, .. } => renew_steps(story, asked_again),
                 Entry::Deck(deck) => renew_cards(deck, asked_again, &mut chosen),
             }
+        }
+
+        if !chosen.is_empty() {
+            contents.retain_cards(&chosen);
         }
         PackagedCourse { contents, chosen }
     }
@@ -56,10 +61,7 @@ impl PackagedCourse {
                     let ids = content::card_ids(topic.id).iter().filter(|id| self.counts(id));
                     scored.extend(ids.map(|id| ScoredQuestion { id: (*id).to_owned(), own: None }));
                 }
-                Entry::Deck(deck) => {
-                    let cards = deck.cards.iter().map(|card| card_question(deck, card));
-                    scored.extend(cards.filter(|card| self.counts(&card.id)));
-                }
+                Entry::Deck(deck) => scored.extend(deck.cards.iter().map(|card| card_question(deck, card))),
             }
         }
 

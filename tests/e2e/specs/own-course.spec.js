@@ -70,6 +70,28 @@ test("a quiz link covers the course so far, and leaves a lecturer's own course a
   await expect(titles(page)).toHaveCount(3);
 });
 
+test("a quiz link holds no later item, and takes none from a student who has the course link", async ({ page }) => {
+  await openSample(page);
+  const course = await linkOf(page, "Course link", "Course link");
+  await (await openHandout(page, "Quiz")).getByRole("combobox", { name: "Up to and including" }).selectOption("reliability");
+  const quiz = await linkOf(page, "Quiz", "Quiz link");
+  const expectItemsAfterQuiz = async (/** @type {number} */ n) => {
+    await open(page, quiz);
+    await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Reliability and availability");
+    await page.getByRole("link", { name: "Course", exact: true }).click();
+    await expect(titles(page)).toHaveCount(n);
+  };
+
+  await asNewStudent(page, "deck/");
+  await expectItemsAfterQuiz(1);
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("majority of five");
+
+  await page.goto("about:blank");
+  await open(page, course);
+  await expect(titles(page)).toHaveCount(4);
+  await expectItemsAfterQuiz(4);
+});
+
 test("an exam counts the course's questions, and has no link if there are none", async ({ page }) => {
   await open(page, "teachers/course/");
   await addTopics(page, ["Consensus"]);

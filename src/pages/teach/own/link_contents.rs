@@ -1,6 +1,7 @@
 //! The decks and the course that a link holds.
 
 use crate::pages::teach::own_course::items::Contents;
+use crate::pages::teach::own_course::links::is_excerpt;
 use crate::platform::attachment;
 use crate::study::decks::{DeckCollection, UserDeck};
 use crate::study::own::course::Course;
@@ -84,16 +85,42 @@ pub fn is_hosted(link: &str) -> bool {
     matches!(unpack(link, attachment::COURSE), Ok(Source::File(_)))
 }
 
-/// Returns whether the student follows a later version of the course in `link`.
-pub fn is_outdated(storage: &dyn Storage, link: &str) -> bool {
-    let Some((followed, followed_at)) = Joined::load(storage).and_then(|joined| course_in(&joined.link)) else {
-        return false;
-    };
-    course_in(link).is_some_and(|(course, at)| course.id == followed.id && at < followed_at && course != followed)
+/// Returns whether the student follows a version of the course that the one in `link` must not replace.
+pub fn is_superseded(storage: &dyn Storage, link: &str) -> bool {
+    let followed = Joined::load(storage).and_then(|joined| CourseVersion::from_link(&joined.link));
+    followed.zip(CourseVersion::from_link(link)).is_some_and(|(followed, linked)| followed.supersedes(&linked))
 }
 
-/// Returns the course that a link holds itself, with the time of its last edit.
-fn course_in(link: &str) -> Option<(Course, u64)> {
-    let Ok(Source::Text(text)) = unpack(link, attachment::COURSE) else { return None };
-    Some((Course::parse(&text).ok()?, edit_time::read(&text)))
+/// A course that a link holds itself.
+struct CourseVersion {
+    course: Course,
+    edited_at: u64,
+    /// Whether it has only the items that a quiz covers.
+    is_excerpt: bool,
+}
+
+impl CourseVersion {
+    fn from_link(link: &str) -> Option<CourseVersion> {
+        let Ok(Source::Text(text)) = unpack(link, attachment::COURSE) else { return None };
+        let course = Course::parse(&text).ok()?;
+        Some(CourseVersion { course, edited_at: edit_time::read(&text), is_excerpt: is_excerpt(&text) })
+    }
+
+    fn supersedes(&self, other: &CourseVersion) -> bool {
+        if self.course.id != other.course.id {
+            return false;
+        }
+
+        // Only a whole course shows that the lecturer has removed an item.
+        let n_items = self.course.items.len();
+        let n_other_items = other.course.items.len();
+        if other.is_excerpt && n_other_items < n_items {
+            return true;
+        }
+        if self.is_excerpt && n_items < n_other_items {
+            return false;
+        }
+
+        self.edited_at > other.edited_at && self.course != other.course
+    }
 }

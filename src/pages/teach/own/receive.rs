@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::link_contents::{LinkContents, is_hosted, is_outdated};
+use super::link_contents::{LinkContents, is_hosted, is_superseded};
 use super::student_course::student_course;
 use super::{failure, use_attachments, waiting};
 use crate::pages::quiz::study_settings::update_settings;
@@ -84,7 +84,7 @@ fn take_in(
     });
 
     if let Some((contents, link)) = &received.course {
-        let is_outdated = is_outdated(&LocalStorage, link);
+        let is_outdated = is_superseded(&LocalStorage, link);
         join(progress, contents, link, &query, is_outdated);
         carry_over_stories(contents, activity);
         joined.set(Some(JoinedCourse { contents: contents.clone(), is_outdated }));

@@ -7,7 +7,7 @@ use super::card_export::CardExport;
 use super::embedded_cards::EmbeddedCards;
 use super::homework_list::HomeworkList;
 use super::items::Contents;
-use super::links::{can_be_unpacked, course_query, quiz_query};
+use super::links::{can_be_unpacked, course_query, excerpt_query, quiz_query};
 use super::package::PackageForm;
 use super::state::CourseHandle;
 use crate::pages::teach::own_work::now;
@@ -55,7 +55,10 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
     let link_form = unless_blocked(blocker.as_ref(), course_link(&site, query));
     let quiz_form = unless_blocked(
         blocker.as_ref().or(no_cards.as_ref()),
-        html! { <QuizForm course={course.clone()} contents={contents.clone()} query={query.clone()} /> },
+        html! {
+            <QuizForm course={course.clone()} contents={contents.clone()} query={query.clone()}
+                edited_at={*edited_at} />
+        },
     );
     let homework_form = unless_blocked(
         card_problem.as_ref().or(no_cards.as_ref()),
@@ -131,15 +134,18 @@ struct QuizFormProps {
     contents: Contents,
     /// The query of the course's link.
     query: String,
+    edited_at: u64,
 }
 
 /// The quiz link, with the last topic that it covers and an optional exam date.
 #[component]
-fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
+fn QuizForm(QuizFormProps { course, contents, query, edited_at }: &QuizFormProps) -> Html {
     let site = use_site();
     let HandoutSettings { quiz_up_to: last_topic, quiz_date: date, .. } = &course.value.handouts;
     let last_index = contents.entries.iter().position(|entry| entry.topic_id().as_ref() == Some(last_topic));
     let n_items = last_index.map_or(contents.entries.len(), |index| index + 1);
+    let is_whole = n_items == contents.entries.len();
+    let attached = if is_whole { query.clone() } else { excerpt_query(contents, n_items, *edited_at) };
 
     let mut options = vec![(String::new(), "The last topic".to_owned())];
     options.extend(contents.entries.iter().filter_map(|entry| Some((entry.topic_id()?, entry.title().to_owned()))));
@@ -162,7 +168,7 @@ fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
                 </label>
             </div>
             { status(warning.to_owned()) }
-            { link(&site, &Route::Quiz, &quiz_query(query, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
+            { link(&site, &Route::Quiz, &quiz_query(&attached, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
             <EmbeddedCards topics={contents.topics()} />
         </>
     }

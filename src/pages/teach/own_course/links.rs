@@ -11,6 +11,9 @@ use crate::study::own::edit_time::stamp;
 use crate::study::own::pack::{pack, unpack};
 use crate::study::own::sent_deck::Channel;
 
+/// The line after the time stamp of a course that lacks its later items.
+const EXCERPT_COMMENT: &str = "# excerpt";
+
 /// Returns whether a student's browser accepts a query's attachments. A short link can hold too long a text.
 pub fn can_be_unpacked(query: &str) -> bool {
     let attachments = Query::new(query).pairs().filter(|pair| attachment::is_attached(pair));
@@ -20,6 +23,18 @@ pub fn can_be_unpacked(query: &str) -> bool {
 /// Returns the query that attaches a course's file, stamped with the time of its last edit.
 pub fn course_query(file: &str, edited_at: u64) -> String {
     format!("{}={}", attachment::COURSE, pack(&stamp(file, edited_at)))
+}
+
+/// Like [`course_query`], for only the first `n_items` of a course.
+pub fn excerpt_query(contents: &Contents, n_items: usize, edited_at: u64) -> String {
+    let mut excerpt = contents.sent(Channel::Link);
+    excerpt.entries.truncate(n_items);
+    course_query(&format!("{EXCERPT_COMMENT}\n{}", excerpt.to_file()), edited_at)
+}
+
+/// Returns whether an unpacked course is from [`excerpt_query`].
+pub fn is_excerpt(file: &str) -> bool {
+    file.lines().nth(1) == Some(EXCERPT_COMMENT)
 }
 
 /// Returns the query for the cards of the first `n_items`. `date` may be empty.

@@ -7,16 +7,17 @@ use proptest::test_runner::RngSeed;
 use serde_json::Value;
 
 use super::items::{Contents, Entry};
-use super::links::{can_be_unpacked, course_query};
+use super::links::{can_be_unpacked, course_query, excerpt_query};
 use super::opened_file::OpenedFile;
 use super::package_request::{PackageSettings, request};
-use crate::pages::teach::own::link_contents::LinkContents;
+use crate::pages::teach::own::link_contents::{LinkContents, is_superseded};
 use crate::study::decks::import::toml;
 use crate::study::decks::{self, CardTexts, DeckCollection, Edit, UserDeck, csv, deck_to_topic};
 use crate::study::own::course::{Course, Item};
 use crate::study::own::draft_tab::{Document, DraftTab};
 use crate::study::own::edit_time::stamp;
-use crate::study::own::pack::pack;
+use crate::study::own::joined::Joined;
+use crate::study::own::pack::{Source, pack, unpack};
 use crate::study::own::sent_deck::{self, Channel};
 use crate::study::own::story_file::{Story, StoryStep};
 use crate::study::own::story_ids::{former_progress_id, progress_id};
@@ -255,6 +256,25 @@ fn an_older_link_never_undoes_a_correction() {
         assert!(!student.decks.to_text().contains("writs"), "{order:?}");
         student.visit(HOSTED, &file.replace("writs", "updates"));
         assert!(student.decks.to_text().contains("updates"), "a hosted file is always the latest");
+    }
+}
+
+#[test]
+fn a_quiz_link_has_no_later_items_and_takes_none_from_a_student() {
+    let contents = Browser::with_file(WEEK_1).contents();
+    let link = |query: String| query.strip_prefix("course=").unwrap().to_owned();
+    let whole = link(course_query(&contents.sent(Channel::Link).to_file(), 5));
+    let [quiz, later_quiz] = [5, 9].map(|edited_at| link(excerpt_query(&contents, 1, edited_at)));
+
+    let Ok(Source::Text(file)) = unpack(&quiz, "course") else { panic!("{quiz}") };
+    let received = Browser::default().visit(&quiz, &file);
+    assert_eq!(received.entries.iter().map(Entry::title).collect::<Vec<_>>(), ["Week 1"]);
+
+    for (followed, opened, stays) in [(&whole, &quiz, true), (&whole, &later_quiz, true), (&later_quiz, &whole, false)]
+    {
+        let disk = FakeStorage::default();
+        Joined::join(&disk.view(), followed, &[]);
+        assert_eq!(is_superseded(&disk.view(), opened), stays);
     }
 }
 

@@ -146,6 +146,39 @@ test("class results follow a right answer that the lecturer corrects after every
   await expect(page.getByText("The right answer to question 1 has changed.")).toBeVisible();
 });
 
+test("class results ask whether a reworded card with another right answer is the same question", async ({ page }) => {
+  await openCourseFile(page, readFileSync(sample("course-week-1.toml"), "utf8"));
+  await chooseQuestions(page, await openHandout(page, "Homework"), ["majority"]);
+  await open(page, await linkOf(page, "Homework", "Homework link"));
+  await button(page, "Begin").click();
+  await examPage(page).choices.filter({ hasText: "Two" }).click();
+  await examPage(page).handIn();
+  const report = await copyReport(page, "Ana");
+
+  await open(page, "deck/");
+  await button(page.getByRole("region", { name: "Week 1", exact: true }), "Edit").click();
+  const card = page.getByRole("group", { name: "Card 1", exact: true });
+  await card.getByLabel("Question", { exact: true }).fill("How many of five are the largest minority?");
+  await card.getByLabel("Wrong choice 1", { exact: true }).fill("Four");
+  await card.getByLabel("Answer", { exact: true }).fill("Two");
+  await button(page, "Done").click();
+
+  await open(page, "class/");
+  await page.getByLabel("Paste the reports").fill(report);
+  const row = page.getByRole("row", { name: /^Ana/ });
+  const isSame = page.getByRole("checkbox", { name: "Mark the answers to “How many of five are a majority?” by the new right answer" });
+  await expect(page.getByText("has become “How many of five are the largest minority?”")).toBeVisible();
+  await expect(isSame).not.toBeChecked();
+  await expect(row).toContainText("0 of 1");
+  await expectNoViolations(page);
+
+  await isSame.press("Space");
+  await expect(row).toContainText("1 of 1");
+  await expect(isSame).toBeFocused();
+  await isSame.press("Space");
+  await expect(row).toContainText("0 of 1");
+});
+
 test("a result keeps its name, and a second student starts afresh without deleting it", async ({ page }) => {
   const exam = examPage(page);
   await open(page, WEEK_3);

@@ -16,6 +16,8 @@ pub const STANDARDS: [Standard; 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "S
 pub const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
 pub const ALL_STANDARDS: [Standard; 3] = [STANDARDS[0], STANDARDS[1], CMI5];
 
+const SCOPE_NOTE: &str = "These hold Faultline’s own topics or challenges, not your course. The settings above do not \
+    apply to them, and their pass mark is always 80\u{a0}%.";
 const COURSE_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery, \
     because a student can answer a card again after seeing its answer. SCORM reports one score, which Moodle’s \
     default settings put in the gradebook. cmi5 reports a score for each topic once all its cards are answered.";
@@ -47,7 +49,7 @@ impl PackageContents {
             cmi5_suffix,
             note,
         };
-        let mut all = vec![new("The whole course", "-all-topics", Some(""), COURSE_NOTE)];
+        let mut all = vec![new("All of Faultline’s topics", "-all-topics", Some(""), COURSE_NOTE)];
         all.extend(course_path::topics().map(|topic| new(topic.title, &format!("-{}", topic.id), None, TOPIC_NOTE)));
         all.extend([
             new("All programming challenges", "-all-challenges", Some("-write"), CHALLENGES_NOTE),
@@ -85,20 +87,24 @@ pub fn PackagePicker() -> Html {
     let onclick = maker.on_ready_made(standard.0, contents.suffix(standard).to_owned());
 
     html! {
-        <>
-            { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
-            { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
-            { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
-            <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>
-                { "Download" }<span class="hidden-name">{ " the package" }</span>
-            </button>
-            { maker.view() }
-            <details>
-                <summary>{ "How it is graded" }</summary>
-                { hint(contents.note) }
-                { hint("Below the pass mark of 80 %, a student can come back and improve the score.") }
-            </details>
-        </>
+        <details class="ready-made">
+            <summary>{ "Ready-made packages" }</summary>
+            { hint(SCOPE_NOTE) }
+            <div class="tool-actions">
+                { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
+                { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
+                { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
+                <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>
+                    { "Download" }<span class="hidden-name">{ " the package" }</span>
+                </button>
+                { maker.view() }
+                <details>
+                    <summary>{ "How it is graded" }</summary>
+                    { hint(contents.note) }
+                    { hint("Below the pass mark, a student can come back and improve the score.") }
+                </details>
+            </div>
+        </details>
     }
 }
 
@@ -116,7 +122,7 @@ mod tests {
         };
         for (name, expected) in [
             (
-                "The whole course",
+                "All of Faultline’s topics",
                 "faultline-scorm12-all-topics.zip faultline-scorm2004-all-topics.zip faultline-cmi5.zip",
             ),
             ("CAP and consistency", "faultline-scorm12-cap.zip faultline-scorm2004-cap.zip"),

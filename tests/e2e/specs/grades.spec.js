@@ -87,7 +87,7 @@ for (const standard of Object.keys(VERSIONS)) {
 }
 
 test("the whole course is graded by all its cards, and resumes at the last topic", async ({ page, download }) => {
-  const unpacked = await download("The whole course", "SCORM 1.2");
+  const unpacked = await download("All of Faultline’s topics", "SCORM 1.2");
   const moodle = moodleActivity(page, unpacked, "scorm12");
   const { units } = courseOf(unpacked, "all-topics");
   const total = units.flatMap(cardsOf).length;
@@ -149,7 +149,7 @@ test("a program in the real editor solves its challenge in the combined package"
 });
 
 test("the menu of topics is accessible and fits a phone", async ({ page, download }) => {
-  const unpacked = await download("The whole course", "SCORM 2004");
+  const unpacked = await download("All of Faultline’s topics", "SCORM 2004");
   await withoutSite(page);
   await page.goto(`${unpacked.url}all-topics.html`);
   await expect(page.getByLabel("Topic")).toBeVisible();

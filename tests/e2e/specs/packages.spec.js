@@ -118,7 +118,7 @@ test("a lecturer's title stays text, and cmi5 gets the chosen pass mark as its m
 });
 
 test("one key press makes one package, with a progress bar, and the button keeps the focus", async ({ page }) => {
-  const button = await choosePackage(page, "The whole course", "cmi5 (xAPI)");
+  const button = await choosePackage(page, "All of Faultline’s topics", "cmi5 (xAPI)");
   const held = [];
   await page.route(ARCHIVE, (route) => held.push(route));
   await button.focus();

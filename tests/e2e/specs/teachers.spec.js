@@ -116,7 +116,8 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
 });
 
 test("the Teach page is short, keeps its anchors, and offers cmi5 only where there is such a package", async ({ page }) => {
-  const button = await choosePackage(page, "The whole course", "cmi5 (xAPI)");
+  const button = await choosePackage(page, "All of Faultline’s topics", "cmi5 (xAPI)");
+  await expect(page.getByText(/not your course.*their pass mark is always 80\s%/)).toBeVisible();
   await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding");
   await expect(page.getByRole("combobox", { name: "Standard" })).toHaveValue("scorm12");
   const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);

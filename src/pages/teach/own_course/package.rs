@@ -76,10 +76,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
                 { hint(blocker.clone().unwrap_or_else(|| platform_note(&settings).to_owned())) }
                 <PackageDownload course={course.clone()} contents={contents.clone()} {settings} {is_ready} />
                 { hint(ON_PASSING) }
-                <details>
-                    <summary>{ "Ready-made packages" }</summary>
-                    <div class="tool-actions"><PackagePicker /></div>
-                </details>
+                <PackagePicker />
             </div>
             <p class="without-packages hint">{ NO_PACKAGES }</p>
         </>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::package_maker::use_package_maker;
 use crate::platform::course_path;
-use crate::ui::widgets::{hint, placeholder, select};
+use crate::ui::widgets::{hint, placeholder, select, status};
 
 /// A packaging standard, as (file name slug, display name).
 type Standard = (&'static str, &'static str);
@@ -81,6 +81,13 @@ pub fn PackagePicker() -> Html {
     let contents = all.iter().find(|contents| contents.name == *chosen_name).unwrap_or(&all[0]);
     let standards = contents.standards();
     let standard = standards.iter().copied().find(|(slug, _)| *slug == *chosen_slug).unwrap_or(STANDARDS[0]);
+    let note = if standard == CMI5 {
+        hint(CMI5_NOTE)
+    } else if *chosen_slug == CMI5.0 {
+        status(format!("“{}” has no cmi5 package, so the standard has changed to {}.", contents.name, standard.1))
+    } else {
+        placeholder()
+    };
 
     let names = all.iter().map(|contents| (contents.name.to_owned(), contents.name.to_owned())).collect();
     let formats = standards.iter().map(|(slug, name)| ((*slug).to_owned(), (*name).to_owned())).collect();
@@ -93,7 +100,7 @@ pub fn PackagePicker() -> Html {
             <div class="tool-actions">
                 { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
                 { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
-                { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
+                { note }
                 <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>
                     { "Download" }<span class="hidden-name">{ " the package" }</span>
                 </button>

@@ -5,7 +5,7 @@
 use yew::prelude::*;
 
 use super::package_maker::use_package_maker;
-use crate::platform::course_path;
+use crate::platform::{browser, course_path};
 use crate::ui::widgets::{hint, placeholder, select, status};
 
 /// A packaging standard, as (file name slug, display name).
@@ -15,6 +15,10 @@ type Standard = (&'static str, &'static str);
 pub const STANDARDS: [Standard; 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "SCORM 2004")];
 pub const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
 pub const ALL_STANDARDS: [Standard; 3] = [STANDARDS[0], STANDARDS[1], CMI5];
+
+/// The query with which Your course opens at the package of all challenges.
+pub const CHALLENGES_QUERY: &str = "package=challenges";
+const ALL_CHALLENGES: &str = "All programming challenges";
 
 const SCOPE_NOTE: &str = "These hold Faultline’s own topics or challenges, not your course. The settings above do not \
     apply to them, and their pass mark is always 80\u{a0}%.";
@@ -52,7 +56,7 @@ impl PackageContents {
         let mut all = vec![new("All of Faultline’s topics", "-all-topics", Some(""), COURSE_NOTE)];
         all.extend(course_path::topics().map(|topic| new(topic.title, &format!("-{}", topic.id), None, TOPIC_NOTE)));
         all.extend([
-            new("All programming challenges", "-all-challenges", Some("-write"), CHALLENGES_NOTE),
+            new(ALL_CHALLENGES, "-all-challenges", Some("-write"), CHALLENGES_NOTE),
             new("All topics, scored separately", "", None, ITEMISED_NOTE),
             new("All challenges, scored separately", "-write", None, ITEMISED_NOTE),
         ]);
@@ -71,11 +75,24 @@ impl PackageContents {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct PackagePickerProps {
+    /// Whether it starts open and focused, with all challenges chosen.
+    pub starts_at_challenges: bool,
+}
+
+/// The fold in which a ready-made package is chosen and downloaded.
 #[component]
-pub fn PackagePicker() -> Html {
+pub fn PackagePicker(PackagePickerProps { starts_at_challenges }: &PackagePickerProps) -> Html {
     let maker = use_package_maker();
-    let chosen_name = use_state(String::new);
+    let first_name = if *starts_at_challenges { ALL_CHALLENGES } else { "" };
+    let chosen_name = use_state(|| first_name.to_owned());
     let chosen_slug = use_state(String::new);
+    use_effect_with(*starts_at_challenges, |&takes_focus| {
+        if takes_focus {
+            browser::focus_after_render(".ready-made select".to_owned(), browser::focus_into_view);
+        }
+    });
 
     let all = PackageContents::all();
     let contents = all.iter().find(|contents| contents.name == *chosen_name).unwrap_or(&all[0]);
@@ -94,7 +111,7 @@ pub fn PackagePicker() -> Html {
     let onclick = maker.on_ready_made(standard.0, contents.suffix(standard).to_owned());
 
     html! {
-        <details class="ready-made">
+        <details class="ready-made" open={*starts_at_challenges}>
             <summary>{ "Ready-made packages" }</summary>
             { hint(SCOPE_NOTE) }
             <div class="tool-actions">

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
-use crate::pages::teach::packages::STANDARDS;
+use crate::pages::teach::packages::{CHALLENGES_QUERY, STANDARDS};
 use crate::platform::browser::storage::{read_session, write_session};
 use crate::platform::navigation::{Link, Site, use_site};
 use crate::platform::query::{self, QUERY_MAX, QueryParams};
@@ -187,7 +187,7 @@ fn package_buttons(maker: &PackageMaker, challenge: &Challenge) -> Html {
             { paragraph(strings::PACKAGES) }
             <p class="actions">
                 { for downloads }
-                <Link to={Route::OwnCourse}>{ "Package all challenges" }</Link>
+                <Link to={Route::OwnCourse} query={CHALLENGES_QUERY}>{ "Package all challenges" }</Link>
             </p>
             { maker.view() }
         </div>

@@ -170,3 +170,17 @@ test("a challenge's homework form makes its package in both versions of SCORM", 
     unpacked.remove();
   }
 });
+
+test("Package all challenges opens the ready-made packages with that one chosen", async ({ page }) => {
+  await open(page, "write/?c=wait-for-two");
+  await page.getByText("Set it as homework").click();
+  await page.getByRole("link", { name: "Package all challenges" }).click();
+  const contents = page.getByRole("combobox", { name: "Contents" });
+  await expect(contents).toHaveValue("All programming challenges");
+  await expect(contents).toBeFocused();
+  await expect(contents).toBeInViewport();
+
+  const unpacked = await unpackFrom(page.getByRole("button", { name: "Download the package" }));
+  expect(unpacked.name).toBe("faultline-scorm12-all-challenges.zip");
+  unpacked.remove();
+});

@@ -9,6 +9,7 @@ use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
 use crate::content::{TextBundle, Topic};
 use crate::pages::common::query_state::{QueryState, use_query_state};
+use crate::pages::teach::packages::CHALLENGES_QUERY;
 use crate::platform::browser;
 use crate::platform::loader::use_text_bundles;
 use crate::platform::navigation::{Site, use_site};
@@ -92,8 +93,8 @@ pub fn CardExport(CardExportProps { contents, decks }: &CardExportProps) -> Html
     if follows_course {
         selection.topics.clone_from(&course_topics);
     }
-    // A query that adds a story is meant for the course builder, and is not a selection.
-    let is_builder_query = query.starts_with(super::ADD);
+    // A query that adds a story or opens a package is meant for the course builder, and is not a selection.
+    let is_builder_query = query.starts_with(super::ADD) || query == CHALLENGES_QUERY;
     if is_builder_query || decks.status == StorageStatus::NotLoaded {
         warnings.clear();
     }

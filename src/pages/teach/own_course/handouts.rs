@@ -11,6 +11,7 @@ use super::links::{can_be_unpacked, course_query, excerpt_query, quiz_query};
 use super::package::PackageForm;
 use super::state::CourseHandle;
 use crate::pages::teach::own_work::now;
+use crate::pages::teach::packages::CHALLENGES_QUERY;
 use crate::pages::teach::share::copy::{CopyButton, link_field, local_warning};
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
@@ -49,6 +50,10 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
     });
     let (edited_at, query) = &*version;
 
+    // The export form rewrites the query, which must not open another fold.
+    let first_query = use_state(|| site.location.query.clone());
+    let starts_at_challenges = *first_query == CHALLENGES_QUERY;
+
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
     let no_cards = (contents.n_cards() == 0).then(|| "This needs cards. Add a topic or a deck.".to_owned());
 
@@ -68,19 +73,21 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
         },
     );
     let export_form = html! { <CardExport contents={contents.clone()} decks={decks.clone()} /> };
-    let package_form =
-        html! { <PackageForm course={course.clone()} contents={contents.clone()} decks={decks.clone()} {blocker} /> };
+    let package_form = html! {
+        <PackageForm course={course.clone()} contents={contents.clone()} decks={decks.clone()} {blocker}
+            {starts_at_challenges} />
+    };
 
     let is_export = site.location.route == Route::CardExport;
     html! {
         <section class="handouts" aria-labelledby="handouts">
             <header><h2 id="handouts">{ "Hand it out" }</h2></header>
             <div>
-                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, link_form) }
+                { handout("Course link", "Lessons, labs and cards, in your order", !is_export && !starts_at_challenges, link_form) }
                 { handout("Quiz", "Daily practice with these cards", CLOSED, quiz_form) }
                 { handout("Homework or practice exam", "One for each week, with questions that you choose", CLOSED, homework_form) }
                 { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, export_form) }
-                { handout("LMS package", "Tracks practice in Moodle or Canvas", CLOSED, package_form) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", starts_at_challenges, package_form) }
             </div>
         </section>
     }

@@ -35,11 +35,14 @@ pub struct PackageFormProps {
     pub decks: DecksHandle,
     /// Why the course cannot be handed out yet.
     pub blocker: Option<String>,
+    /// Whether the page was opened for the ready-made package of all challenges.
+    pub starts_at_challenges: bool,
 }
 
 /// The settings of an LMS package, and the button that downloads it.
 #[component]
-pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &PackageFormProps) -> Html {
+pub fn PackageForm(props: &PackageFormProps) -> Html {
+    let PackageFormProps { course, contents, decks, blocker, starts_at_challenges } = props;
     let handouts = &course.value.handouts;
     let exam = course.value.package_exam();
     let topics = use_course_topics(contents, decks);
@@ -76,7 +79,7 @@ pub fn PackageForm(PackageFormProps { course, contents, decks, blocker }: &Packa
                 { hint(blocker.clone().unwrap_or_else(|| platform_note(&settings).to_owned())) }
                 <PackageDownload course={course.clone()} contents={contents.clone()} {settings} {is_ready} />
                 { hint(ON_PASSING) }
-                <PackagePicker />
+                <PackagePicker starts_at_challenges={*starts_at_challenges} />
             </div>
             <p class="without-packages hint">{ NO_PACKAGES }</p>
         </>

@@ -5,8 +5,8 @@
 use yew::prelude::*;
 
 use super::package_maker::use_package_maker;
-use crate::platform::course_path;
-use crate::ui::widgets::{hint, placeholder, select};
+use crate::platform::{browser, course_path};
+use crate::ui::widgets::{hint, placeholder, select, status};
 
 /// A packaging standard, as (file name slug, display name).
 type Standard = (&'static str, &'static str);
@@ -16,6 +16,12 @@ pub const STANDARDS: [Standard; 2] = [("scorm12", "SCORM 1.2"), ("scorm2004", "S
 pub const CMI5: Standard = ("cmi5", "cmi5 (xAPI)");
 pub const ALL_STANDARDS: [Standard; 3] = [STANDARDS[0], STANDARDS[1], CMI5];
 
+/// The query with which Your course opens at the package of all challenges.
+pub const CHALLENGES_QUERY: &str = "package=challenges";
+const ALL_CHALLENGES: &str = "All programming challenges";
+
+const SCOPE_NOTE: &str = "These hold Faultline’s own topics or challenges, not your course. The settings above do not \
+    apply to them, and their pass mark is always 80\u{a0}%.";
 const COURSE_NOTE: &str = "The score is the percentage of cards that the student knows. It shows practice, not mastery, \
     because a student can answer a card again after seeing its answer. SCORM reports one score, which Moodle’s \
     default settings put in the gradebook. cmi5 reports a score for each topic once all its cards are answered.";
@@ -47,10 +53,10 @@ impl PackageContents {
             cmi5_suffix,
             note,
         };
-        let mut all = vec![new("The whole course", "-all-topics", Some(""), COURSE_NOTE)];
+        let mut all = vec![new("All of Faultline’s topics", "-all-topics", Some(""), COURSE_NOTE)];
         all.extend(course_path::topics().map(|topic| new(topic.title, &format!("-{}", topic.id), None, TOPIC_NOTE)));
         all.extend([
-            new("All programming challenges", "-all-challenges", Some("-write"), CHALLENGES_NOTE),
+            new(ALL_CHALLENGES, "-all-challenges", Some("-write"), CHALLENGES_NOTE),
             new("All topics, scored separately", "", None, ITEMISED_NOTE),
             new("All challenges, scored separately", "-write", None, ITEMISED_NOTE),
         ]);
@@ -69,36 +75,60 @@ impl PackageContents {
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct PackagePickerProps {
+    /// Whether it starts open and focused, with all challenges chosen.
+    pub starts_at_challenges: bool,
+}
+
+/// The fold in which a ready-made package is chosen and downloaded.
 #[component]
-pub fn PackagePicker() -> Html {
+pub fn PackagePicker(PackagePickerProps { starts_at_challenges }: &PackagePickerProps) -> Html {
     let maker = use_package_maker();
-    let chosen_name = use_state(String::new);
+    let first_name = if *starts_at_challenges { ALL_CHALLENGES } else { "" };
+    let chosen_name = use_state(|| first_name.to_owned());
     let chosen_slug = use_state(String::new);
+    use_effect_with(*starts_at_challenges, |&takes_focus| {
+        if takes_focus {
+            browser::focus_after_render(".ready-made select".to_owned(), browser::focus_into_view);
+        }
+    });
 
     let all = PackageContents::all();
     let contents = all.iter().find(|contents| contents.name == *chosen_name).unwrap_or(&all[0]);
     let standards = contents.standards();
     let standard = standards.iter().copied().find(|(slug, _)| *slug == *chosen_slug).unwrap_or(STANDARDS[0]);
+    let note = if standard == CMI5 {
+        hint(CMI5_NOTE)
+    } else if *chosen_slug == CMI5.0 {
+        status(format!("“{}” has no cmi5 package, so the standard has changed to {}.", contents.name, standard.1))
+    } else {
+        placeholder()
+    };
 
     let names = all.iter().map(|contents| (contents.name.to_owned(), contents.name.to_owned())).collect();
     let formats = standards.iter().map(|(slug, name)| ((*slug).to_owned(), (*name).to_owned())).collect();
     let onclick = maker.on_ready_made(standard.0, contents.suffix(standard).to_owned());
 
     html! {
-        <>
-            { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
-            { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
-            { if standard == CMI5 { hint(CMI5_NOTE) } else { placeholder() } }
-            <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>
-                { "Download" }<span class="hidden-name">{ " the package" }</span>
-            </button>
-            { maker.view() }
-            <details>
-                <summary>{ "How it is graded" }</summary>
-                { hint(contents.note) }
-                { hint("Below the pass mark of 80 %, a student can come back and improve the score.") }
-            </details>
-        </>
+        <details class="ready-made" open={*starts_at_challenges}>
+            <summary>{ "Ready-made packages" }</summary>
+            { hint(SCOPE_NOTE) }
+            <div class="tool-actions">
+                { select("Contents", names, contents.name, Callback::from(move |name| chosen_name.set(name))) }
+                { select("Standard", formats, standard.0, Callback::from(move |slug| chosen_slug.set(slug))) }
+                { note }
+                <button type="button" aria-disabled={maker.is_busy().to_string()} {onclick}>
+                    { "Download" }<span class="hidden-name">{ " the package" }</span>
+                </button>
+                { maker.view() }
+                <details>
+                    <summary>{ "How it is graded" }</summary>
+                    { hint(contents.note) }
+                    { hint("Below the pass mark, a student can come back and improve the score.") }
+                </details>
+            </div>
+        </details>
     }
 }
 
@@ -116,7 +146,7 @@ mod tests {
         };
         for (name, expected) in [
             (
-                "The whole course",
+                "All of Faultline’s topics",
                 "faultline-scorm12-all-topics.zip faultline-scorm2004-all-topics.zip faultline-cmi5.zip",
             ),
             ("CAP and consistency", "faultline-scorm12-cap.zip faultline-scorm2004-cap.zip"),

@@ -83,6 +83,12 @@ pub fn is_live(query: &str) -> bool {
     value_of(query, "live").is_some()
 }
 
+/// Returns a lab's query without a pause at the end of its live run. A pause at an earlier time stays.
+pub fn without_final_pause(query: &str) -> String {
+    let is_paused_at_end = is_live(query) && value_of(query, "at") == value_of(query, "live");
+    if is_paused_at_end { with_value(query, "at", None) } else { query.to_owned() }
+}
+
 /// Returns a query in which `key` has `value`, or is left out if that is `None`.
 pub fn with_value(query: &str, key: &str, value: Option<&str>) -> String {
     let others = Query::new(query).pairs().filter(|pair| key_of(pair) != key);

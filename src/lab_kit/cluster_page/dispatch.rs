@@ -100,16 +100,11 @@ fn fork<C: SimConfig>(config: &mut C, time: ActionTime, at: Tick) {
     scenario.at = None;
 }
 
-/// Records where the playhead rests, so that a reload returns there. A live run grows to that time only if `may_grow`.
-pub fn record_pause<C: SimConfig>(config: &mut C, at: Tick, may_grow: bool) {
-    let scenario = config.scenario_mut();
-    let is_live = scenario.live.until.is_some();
-    if !is_live {
-        scenario.at = Some(at);
-    } else if may_grow {
-        let is_playing = false;
-        record_progress(config, at, is_playing);
-    }
+/// Records where the playhead rests and how far a live run has advanced, so that the URL opens paused there.
+pub fn record_pause<C: SimConfig>(config: &mut C, time: ActionTime) {
+    let is_playing = false;
+    record_progress(config, time.now, is_playing);
+    config.scenario_mut().at = Some(time.at);
 }
 
 /// Lets a live run grow to `at`, if that lies beyond its end. Unless it `is_playing`, it will open paused.
@@ -147,4 +142,22 @@ fn add_change<C: SimConfig>(config: &mut C, at: Tick, key: &'static str, value: 
 /// Rounds up to the next tenth of a millisecond, the resolution of user actions.
 pub fn next_tenth(at: Tick) -> Tick {
     Tick((at.0 / 100 + 1) * 100)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::labs::quorum::Spec as QuorumConfig;
+
+    #[test]
+    fn a_pause_is_recorded_wherever_it_is_in_the_run() {
+        // The playhead, how far the run has advanced, and the end that the link must have.
+        for (at, now, until) in [(300, 300, 300), (200, 200, 200), (250, 300, 300), (100, 100, 200)] {
+            let [at, now, until] = [at, now, until].map(Tick::from_millis);
+            let mut config: QuorumConfig = scene::parse("live=200ms");
+
+            record_pause(&mut config, ActionTime { at, now });
+            assert_eq!((config.scenario().at, config.scenario().live.until), (Some(at), Some(until)));
+        }
+    }
 }

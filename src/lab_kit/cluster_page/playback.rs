@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
-use super::dispatch::{record_pause, record_progress};
+use super::dispatch::{ActionTime, record_pause, record_progress};
 use super::spec::ClusterRest;
 use super::stage::Rewind;
 use super::staged::{Staged, use_staged};
@@ -47,8 +47,10 @@ pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: 
     let rewind = use_memo((), |()| Cell::new(Rewind::default()));
     if has_moved {
         // A paused run may have got further than its playhead.
-        let rewound_from = if paused_at.is_some() { live_until } else { None };
-        rewind.set(Rewind { from: rewound_from.unwrap_or_default(), selected: None });
+        let from = paused_at.and(live_until).unwrap_or_default();
+        // A replayed result stays selected when the pause at its end is recorded.
+        let selected = if from == rewind.get().from { rewind.get().selected } else { None };
+        rewind.set(Rewind { from, selected });
     }
 
     let previous_playhead = use_mut_ref(|| None::<Playhead>);
@@ -74,11 +76,16 @@ pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: 
 fn pause_handler<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rewind: &Rc<Cell<Rewind>>) -> Callback<Tick> {
     let session = session.clone();
     let rewind = rewind.clone();
-    let is_own_run = layout.mode == Mode::Play && !layout.is_editing();
+    // A text or the story editor decides where its live run stops.
+    let is_own_run = layout.mode.runs_on() && !layout.mode.is_scripted() && !layout.is_editing();
 
     Callback::from(move |at| {
-        let may_grow = is_own_run && at >= rewind.get().from;
-        session.update_view_state(move |config| record_pause(config, at, may_grow));
+        let time = ActionTime { at, now: rewind.get().from.max(at) };
+        session.update_view_state(move |config| {
+            if is_own_run || config.scenario().live.until.is_none() {
+                record_pause(config, time);
+            }
+        });
     })
 }
 
@@ -102,11 +109,7 @@ fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
     let at = playhead.at;
     use_effect_with(session.mode().is_goal_reached() && playhead.is_open_ended(), move |is_reached| {
         if *is_reached {
-            session.update_view_state(move |config| {
-                let is_playing = false;
-                record_progress(config, at, is_playing);
-                config.scenario_mut().at = Some(at);
-            });
+            session.update_view_state(move |config| record_pause(config, ActionTime { at, now: at }));
         }
     });
 }

@@ -121,10 +121,12 @@ impl<C: LiveLab> SimPage<C> {
     fn live_config(&self) -> Option<C> {
         let LivePart { config, rewound_from, .. } = self.live()?;
         let at = self.playhead.now();
+        let is_paused = self.session.mode().runs_on() && !self.playhead.latest().is_playing;
+
         let mut config = config.clone();
         let scenario = config.scenario_mut();
         scenario.live.until = Some(at.max(*rewound_from));
-        scenario.at = (at < *rewound_from).then_some(at);
+        scenario.at = (is_paused || at < *rewound_from).then_some(at);
         Some(config)
     }
 

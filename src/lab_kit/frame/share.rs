@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::{close_menu, menu_keys};
 use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
-use crate::platform::query::with_value;
+use crate::platform::query::{with_value, without_final_pause};
 use crate::platform::route::Route;
 use crate::platform::share_request::{ShareRequest, SharedRun};
 use crate::platform::{attachment, browser, embed, permalink};
@@ -73,7 +73,7 @@ fn request(run: &RunHandle) -> ShareRequest {
 
 /// Returns the query of the scene without its outcome. A live run stops before the result of its last request.
 fn question_query(RunHandle { layout, description, .. }: &RunHandle) -> String {
-    let scene = with_value(&(description.permalink)(), FINGERPRINT_KEY, None);
+    let scene = with_value(&without_final_pause(&(description.permalink)()), FINGERPRINT_KEY, None);
     if layout.is_asking() {
         return scene;
     }

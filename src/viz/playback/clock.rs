@@ -161,6 +161,8 @@ impl PlaybackClock {
     /// See [`super::Playhead::request_segment`].
     pub fn request_segment(&self, segment: PlaySegment) {
         if IS_BROWSER {
+            // A late report of the last rest would move the playhead back there.
+            self.rest_timer.take();
             self.requested.set(Some(segment));
             self.redraw();
         }

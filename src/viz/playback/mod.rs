@@ -225,6 +225,9 @@ impl Playhead {
     /// Like [`Self::jumped`], for use in event handlers.
     pub fn jump(&self, at: Tick, plays: bool) {
         self.clock.jump(at, plays);
+        if !self.clock.is_playing.get() {
+            self.clock.settle();
+        }
         self.redraw();
     }
 

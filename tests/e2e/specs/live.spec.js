@@ -156,6 +156,45 @@ test("a paused run keeps its results across a reload and a look at the challenge
   await expect(lab.live.tally).toHaveText(tally);
 });
 
+test.describe("a link to a paused run", () => {
+  test.use({ contextOptions: { reducedMotion: "no-preference" } });
+
+  /** Opens a link, and checks that it waits at the time `at`. */
+  async function expectPausedAt(page, lab, link, at) {
+    await page.goto(link);
+    expect(new URL(await lab.live.shareLink()).searchParams.get("at")).toBe(at);
+    await expect(lab.playback.play).toBeVisible();
+  }
+
+  const RUNS = [
+    ...[...Object.keys(FAULTS), "families"].map((id) => [id, "live=on"]),
+    ["quorum", `challenge=stale-read&${QUORUM}`],
+  ];
+
+  for (const [id, query] of RUNS) {
+    test(`${id}?${query}: opens paused, from Share and from the address bar`, async ({ page }) => {
+      const lab = await openLab(page, id, query);
+      const start = new URL(await lab.live.shareLink()).searchParams;
+      expect(start.get("at"), "a playing run's link plays on").toBeNull();
+      await expect.poll(async () => new URL(await lab.live.shareLink()).searchParams.get("live")).not.toBe(start.get("live"));
+
+      await lab.playback.pause.click();
+      const shared = await lab.live.shareLink();
+      const at = new URL(shared).searchParams.get("at");
+      expect(at).not.toBeNull();
+      await expect.poll(() => parameter(page, "at")).toBe(at);
+
+      for (const link of [page.url(), shared]) await expectPausedAt(page, lab, link, at);
+    });
+  }
+
+  test("the address follows a rewound run back to now", async ({ page }) => {
+    const lab = await openLab(page, "quorum", `${QUORUM}&at=100ms`);
+    await lab.button("Back to now").click();
+    await expect.poll(() => parameter(page, "at")).toBe("156ms");
+  });
+});
+
 /** Crashes the leader, and plays on past the pause at the lost write. */
 async function playUntilTimeout(page, lab) {
   await lab.target("Crash A").click();

@@ -73,8 +73,12 @@ impl FamiliesTabProps {
     fn at_playhead(&self) -> FamiliesConfig {
         let mut config = self.config.clone();
         rest_at(&mut config, self.playhead.now(), self.playhead.end);
-        // A link to the latest moment of a live run plays on.
-        config.scenario.at = config.scenario.at.filter(|at| Some(*at) != config.scenario.live.until);
+
+        // A link to the latest moment of a live run plays on, unless the user has paused there.
+        let is_paused = self.session.mode().runs_on() && !self.playhead.latest().is_playing;
+        if !is_paused && config.scenario.at == config.scenario.live.until {
+            config.scenario.at = None;
+        }
         config
     }
 }

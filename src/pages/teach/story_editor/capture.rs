@@ -12,7 +12,7 @@ use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
 use crate::lab_kit::sim::strings::REPLIED_FIRST;
 use crate::labs;
 use crate::platform::browser;
-use crate::platform::query::{Query, is_live, value_of, with_value};
+use crate::platform::query::{Query, is_live, value_of, with_value, without_final_pause};
 use crate::study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
 use crate::viz::cluster::view_model::OpStatus;
 
@@ -68,7 +68,7 @@ pub fn scene_on_screen(run: &RunHandle) -> Result<String, String> {
     if let Some(reason) = run.layout.no_link {
         return Err(reason.to_owned());
     }
-    let scene = decoded(&(run.description.permalink)())?;
+    let scene = decoded(&without_final_pause(&(run.description.permalink)()))?;
     Ok(match run.layout.playhead().map(|playhead| (playhead.now(), playhead.end)) {
         Some(_) if is_live(&scene) && value_of(&scene, "at").is_none() => scene,
         Some((Tick::ZERO, end)) if !is_live(&scene) => stopped_at(&scene, end),

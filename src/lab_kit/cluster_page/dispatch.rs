@@ -5,6 +5,7 @@ use faultline_model::tick::Tick;
 
 use crate::lab_kit::live::user_actions;
 use crate::lab_kit::page_state::{self, Move, PageState, scene};
+use crate::lab_kit::sim::limit::Limit;
 use crate::lab_kit::sim::live_params::{CHANGES_MAX, SettingChange, config_at};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::UserActionKind;
@@ -31,7 +32,8 @@ pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> 
 }
 
 /// Returns what a fault, a repair or a changed setting does to the page. Doing what the story suggests counts as
-/// pressing its main button. If the run is rewound, later actions are discarded and the run forks there.
+/// pressing its main button. If the run is rewound, later actions are discarded and the run forks there. A run that
+/// has reached a [`Limit`] stays as it is.
 pub fn live_actions<C: SimConfig>(
     state: &PageState<C>,
     time: ActionTime,
@@ -43,6 +45,12 @@ pub fn live_actions<C: SimConfig>(
     }
 
     let at = next_tenth(time.at);
+    let mut forked = state.scene().clone();
+    fork(&mut forked, time, at);
+    if Limit::of_time(time.at).is_some() || Limit::of_size(&forked).is_some() {
+        return Vec::new();
+    }
+
     // Try a change on a copy first, because the open goal may have locked the setting.
     if let UserActionKind::Set(key, value) = &kind {
         let mut changed = state.scene().clone();

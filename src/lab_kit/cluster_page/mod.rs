@@ -37,7 +37,6 @@ pub use self::page::Page;
 use self::playback::{moves_that_keep_progress, use_playback};
 use self::replay_notice::use_replay_notice;
 pub use self::spec::{ClusterRest, ClusterSpec, SharedRest};
-pub use self::staged::LIMIT_REACHED;
 pub use self::timed_controls::timed_controls;
 use crate::lab_kit::controls::Controls;
 use crate::lab_kit::controls::lockable::lockable;

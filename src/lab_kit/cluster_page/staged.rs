@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::{AT_MAX, Action, STEPS_MAX};
+use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
@@ -19,7 +19,8 @@ use crate::lab_kit::live::{LiveLab, use_live_run};
 use crate::lab_kit::page_state::session::{OnSet, Session};
 use crate::lab_kit::rest::Rest;
 use crate::lab_kit::sim::finite::{Caption, FiniteRun};
-use crate::lab_kit::sim::live_params::{CHANGES_MAX, config_at};
+use crate::lab_kit::sim::limit::Limit;
+use crate::lab_kit::sim::live_params::config_at;
 use crate::lab_kit::sim::page::{LivePart, PageRun, SimPage, fork_at_playhead};
 use crate::lab_kit::why::RunOnScreen;
 use crate::platform::{browser, embed};
@@ -38,7 +39,6 @@ const OPENING_LENGTH: Tick = Tick::from_millis(250);
 const NEXT_TENTH: Tick = Tick::from_micros(100);
 const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
 const FIXED_PROMPT: &str = "This scenario has fixed requests and faults. Run it, and see what the settings change.";
-pub const LIMIT_REACHED: &str = "This run has reached the size limit of a link. Press “Start again” to continue.";
 
 /// What the stage shows.
 #[derive(Clone)]
@@ -324,7 +324,7 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
     };
 
     let scenario = page.config().scenario();
-    let is_full = scenario.steps.len() >= STEPS_MAX || scenario.live.changes.len() >= CHANGES_MAX;
+    let size_limit = Limit::of_size(page.config());
     let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
     let notice_span = page.notice_span.clone();
     let opening_note = page.config().opening_note();
@@ -332,8 +332,8 @@ fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
     let opening_end = first_move.map_or(OPENING_LENGTH, |at| at.min(OPENING_LENGTH));
 
     Rc::new(move |instant| {
-        if is_full || instant.at >= AT_MAX {
-            return LIMIT_REACHED.to_owned();
+        if let Some(limit) = Limit::of_time(instant.at).or(size_limit) {
+            return limit.caption();
         }
         if notice_span.contains(&instant.at) {
             return replay_notice::NOTICE.to_owned() + &caption(instant, &options);

@@ -30,10 +30,12 @@ pub use self::url::{KEYS, scene_in_link, scene_query};
 use crate::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use crate::lab_kit::settings::setting::Config;
 use crate::platform::embed;
-use crate::platform::query::{self, QueryWarning};
+use crate::platform::query::{self, QUERY_MAX, QueryWarning};
 
 /// Maximum depth of the undo stack.
 const UNDO_MAX: usize = 200;
+/// Maximum length of an edited scene's query, in bytes. It leaves room for a playhead and a fingerprint.
+const SCENE_QUERY_MAX: usize = QUERY_MAX - 100;
 
 /// What surrounds a lab: an embed's options, or a lecturer's own material. The default is a standalone page.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -315,6 +317,10 @@ impl<C: Config> PageState<C> {
     /// Shows a scene that the user has made by hand. A gesture replaces the current screen, and adds no undo step.
     fn edit(&mut self, scene: C, is_gesture: bool) {
         if scene == *self.scene() || self.mode().forbids(self.scene(), &scene) {
+            return;
+        }
+        // A reload would lose a scene whose link is too long to be read.
+        if scene.to_query().len() > SCENE_QUERY_MAX {
             return;
         }
         let Some(mode) = self.mode_after_edit(&scene) else { return self.open_in_play(scene, Cause::Edit) };

@@ -7,6 +7,7 @@ pub mod comparison;
 pub mod conflicts;
 pub mod counterexample;
 pub mod finite;
+pub mod limit;
 pub mod live_params;
 pub mod message_styles;
 pub mod narration;

@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::{AT_MAX, Action, HoldTarget, STEPS_MAX, Step, StepError, ms, parse_steps};
+use faultline_model::scenario::{AT_MAX, Action, HoldTarget, STEPS_MAX, Step, StepError, ms, parse_steps, write_steps};
 use faultline_model::tick::Tick;
 use yew::prelude::*;
 
+use super::limit::FULL_QUERY;
+use crate::platform::query::encode_query;
 use crate::ui::text_field::{InputValue, TextField, Validator};
 use crate::ui::widgets::fold;
 use crate::ui::widgets::message;
@@ -14,6 +16,7 @@ use crate::viz::strings;
 
 /// Maximum number of errors listed at once.
 const ERRORS_MAX: usize = 4;
+const TOO_LONG: &str = "These steps are too long for a link. Remove some of them.";
 
 /// Receives the edited steps, and whether the edit continues a burst of typing.
 pub type OnSteps = Callback<(Vec<Step>, bool)>;
@@ -94,7 +97,10 @@ fn step_line(index: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_
 fn text_editor(steps: &[Step], validate: StepValidator, on_steps: &OnSteps) -> Html {
     let read: Validator = Rc::new(move |text: &str| {
         let (steps, bad) = parse_steps(text);
-        let errors: Vec<String> = bad.iter().map(strings::bad_step).chain(validate(&steps)).collect();
+        let mut errors: Vec<String> = bad.iter().map(strings::bad_step).chain(validate(&steps)).collect();
+        if encode_query(&write_steps(&steps)).len() > FULL_QUERY {
+            errors.push(TOO_LONG.to_owned());
+        }
         if errors.is_empty() { Ok(lines(&steps)) } else { Err(error_list(&errors)) }
     });
     let on_input = {

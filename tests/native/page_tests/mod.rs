@@ -23,6 +23,7 @@ mod prominence;
 mod queues_story;
 mod random_presses;
 mod retry_storm;
+mod run_limits;
 mod sliders;
 mod store_lab;
 mod texts;

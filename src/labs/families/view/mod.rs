@@ -28,6 +28,7 @@ use crate::lab_kit::layout::{Tab, use_layout};
 use crate::lab_kit::page_state::session::{Session, use_session};
 use crate::lab_kit::page_state::{Mode, scene};
 use crate::lab_kit::rest::{lazy_rest, use_rest};
+use crate::lab_kit::sim::limit::Limit;
 use crate::lab_kit::sim::live_params::config_at;
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::platform::embed;
@@ -108,7 +109,7 @@ pub fn FamiliesLab() -> Html {
         aria_labels: [strings::VISUALISATION, strings::CONTROLS],
         fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
         picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
-        caption: caption_view(comparison, &playhead, layout.is_asking()),
+        caption: caption_view(&session.config, comparison, &playhead, layout.is_asking()),
         clock: Some(finite_transport(&playhead, &[])),
         selection: (can_act && props.selection.is_open()).then(|| rest.view(|rest| (rest.action_menu)(&props))),
         playhead: Some(playhead),
@@ -174,10 +175,16 @@ fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhea
     }
 }
 
-fn caption_view(comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
+fn caption_view(config: &FamiliesConfig, comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
+    let is_live = playhead.is_open_ended();
+    let size_limit = if is_live { Limit::of_size(config) } else { None };
+
     let text = animated(playhead, move |at| {
-        let text =
-            if is_asking { ASKING.to_owned() } else { caption(&ComparisonFrame::at(&comparison, at, is_asking)) };
+        let text = match Limit::of_time(at).or(size_limit) {
+            _ if is_asking => ASKING.to_owned(),
+            Some(limit) if is_live => limit.caption(),
+            _ => caption(&ComparisonFrame::at(&comparison, at, is_asking)),
+        };
         memo(text, |text| with_terms(text))
     });
     caption_of(text)

@@ -4,7 +4,6 @@ use faultline_model::history::{Command, Operation};
 use faultline_model::scenario::Action;
 use faultline_model::tick::Tick;
 
-use crate::lab_kit::cluster_page::LIMIT_REACHED;
 use crate::labs::multi_leader::run::comparison::{Comparison, Fate};
 use crate::labs::multi_leader::run::record::{RunRecord, Write};
 use crate::labs::multi_leader::settings::MultiConfig;
@@ -33,8 +32,11 @@ enum Subject<'a> {
 pub fn caption(config: &MultiConfig, record: &RunRecord, instant: &Instant) -> String {
     let at = instant.at;
     let is_at_end = instant.run.actions.last().is_none_or(|last| last.at <= at);
-    if config.has_cart() && is_at_end && !config.has_room_for_press(at) {
-        return LIMIT_REACHED.to_owned();
+    if config.has_cart()
+        && is_at_end
+        && let Some(limit) = config.press_limit(at)
+    {
+        return limit.caption();
     }
     match subject(record, instant) {
         None => START.to_owned(),

@@ -4,11 +4,12 @@ use std::ops::Range;
 
 use faultline_model::history::{Command, Value};
 use faultline_model::ids::ShortStr;
-use faultline_model::scenario::{AT_MAX, Action, ClientRequest, STEPS_MAX};
+use faultline_model::scenario::{Action, ClientRequest, STEPS_MAX};
 use faultline_model::tick::Tick;
 
 use super::MultiConfig;
 use crate::lab_kit::page_state::PressableConfig;
+use crate::lab_kit::sim::limit::Limit;
 use crate::lab_kit::sim::panels::forked;
 use crate::labs::multi_leader::run::record::{RunRecord, items};
 use crate::platform::query_values::parse_builtin;
@@ -38,7 +39,7 @@ impl PressableConfig for MultiConfig {
 
     fn press(&mut self, press: &CartPress, at: Tick) -> Range<Tick> {
         let at = Tick(at.0.next_multiple_of(Tick::MILLISECOND.0));
-        if !self.has_room_for_press(at) {
+        if self.press_limit(at).is_some() {
             return at..at;
         }
         for action in self.actions_of(*press, at) {
@@ -50,9 +51,10 @@ impl PressableConfig for MultiConfig {
 }
 
 impl MultiConfig {
-    /// Returns whether a link could hold the steps of one more press.
-    pub fn has_room_for_press(&self, at: Tick) -> bool {
-        self.scenario.steps.len() + STEPS_PER_PRESS <= STEPS_MAX && at <= AT_MAX
+    /// Returns the limit that leaves no room for the steps of one more press.
+    pub fn press_limit(&self, at: Tick) -> Option<Limit> {
+        let is_full = self.scenario.steps.len() + STEPS_PER_PRESS > STEPS_MAX;
+        if is_full { Some(Limit::Steps) } else { Limit::of_time(at) }
     }
 
     fn actions_of(&self, press: CartPress, at: Tick) -> Vec<Action> {

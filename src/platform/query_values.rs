@@ -50,6 +50,16 @@ pub fn parse_availability(text: &str) -> Result<Decimal, String> {
     parse_percent(text)
 }
 
+/// Formats an availability in percent, so that [`parse_availability`] reads it.
+pub fn format_availability(percent: &Decimal) -> String {
+    with_needed_percent_sign(&percent.to_string())
+}
+
+/// Adds `%` to a number that is known to be a percentage, if it could otherwise be a fraction.
+pub fn with_needed_percent_sign(percent: &str) -> String {
+    if reject_bare_fraction(percent).is_ok() { percent.to_owned() } else { format!("{percent}%") }
+}
+
 /// Parses a seed.
 ///
 /// # Errors

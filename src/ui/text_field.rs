@@ -329,7 +329,7 @@ impl FieldHandle {
 /// Says how a number was read, unless that is obvious from the typed text.
 fn reading(typed: &str, canonical: &str, quantity: Quantity) -> Option<String> {
     let unit = match quantity {
-        Quantity::Percent | Quantity::Availability => " %",
+        Quantity::Percent | Quantity::Availability if !canonical.ends_with('%') => " %",
         Quantity::Duration if canonical.ends_with(|c: char| c.is_ascii_digit()) => " ms",
         _ => "",
     };
@@ -387,6 +387,7 @@ mod tests {
         for (typed, canonical, quantity, expected) in [
             ("1.500", "1500", Quantity::Integer, Some("Read as 1500")),
             ("0.999", "99.9", Quantity::Availability, Some("Read as 99.9 %")),
+            ("0.005", "0.5%", Quantity::Availability, Some("Read as 0.5%")),
             ("1,5 s", "1500", Quantity::Duration, Some("Read as 1500 ms")),
             ("5", "5ms", Quantity::Duration, Some("Read as 5ms")),
             ("2,5", "2 5", Quantity::Custom, Some("Read as 2 5")),

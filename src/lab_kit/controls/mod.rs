@@ -23,6 +23,7 @@ use crate::lab_kit::page_state::Move;
 use crate::lab_kit::page_state::session::Session;
 use crate::platform::browser;
 use crate::platform::number::Quantity;
+use crate::platform::query_values::with_needed_percent_sign;
 use crate::ui::format::format_thousands;
 use crate::ui::slider::{Drag, Slider, slider};
 use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -128,11 +129,15 @@ impl Field {
         let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
         let Setting { key, label, hint, value, advanced_choices, .. } =
             setting.unwrap_or_else(|| panic!("there is no setting `{key}`"));
+        let control = value.control(config);
         let parse = {
             let config = config.clone();
+            let is_availability = control == Control::Number(Quantity::Availability);
             move |text: &str| {
+                // The field has already turned a typed fraction into a percentage.
+                let text = if is_availability { with_needed_percent_sign(text) } else { text.to_owned() };
                 let mut config = config.clone();
-                value.read(&mut config, text).map(|()| value.write(&config)).map_err(error_sentence)
+                value.read(&mut config, &text).map(|()| value.write(&config)).map_err(error_sentence)
             }
         };
         let on_input = {
@@ -141,7 +146,7 @@ impl Field {
         };
         let field =
             Field { key, label, hint, advanced_choices, text: value.write(config), parse: Rc::new(parse), on_input };
-        (field, value.control(config))
+        (field, control)
     }
 
     /// Returns the text field that goes with a dropdown of examples.

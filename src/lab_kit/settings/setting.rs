@@ -20,7 +20,6 @@ use crate::platform::permalink::versioned_fingerprint;
 use crate::platform::query::{self, QueryParams, QueryWarning};
 use crate::platform::query_values::{
     Choices, choice_name, parse_choice, parse_count, parse_duration_in, parse_integer, parse_percent, parse_seed,
-    reject_bare_fraction,
 };
 
 /// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
@@ -419,28 +418,14 @@ pub struct TextSetting<C, T> {
 /// A text field for a duration or a latency distribution.
 pub const DURATION_FIELD: Control = Control::Number(Quantity::Duration);
 
-impl<C, T> TextSetting<C, T> {
-    /// Fails on a text that a link could mean in two ways. A field needs no such check, because it shows its reading.
-    fn check_unambiguous(&self, text: &str) -> Result<(), String> {
-        if self.control == Control::Number(Quantity::Availability) { reject_bare_fraction(text) } else { Ok(()) }
-    }
-}
-
 impl<C, T> SettingValue<C> for TextSetting<C, T> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
         (self.lens.set)(config, (self.parse)(text)?);
         Ok(())
     }
 
-    fn read_lenient(&self, config: &mut C, text: &str, warn: &mut dyn FnMut(String)) {
-        if let Err(error) = self.check_unambiguous(text).and_then(|()| self.read(config, text)) {
-            warn(fallback_message(error, &self.write(config)));
-        }
-    }
-
     fn write(&self, config: &C) -> String {
-        let text = (self.format)(&(self.lens.get)(config));
-        if self.check_unambiguous(&text).is_ok() { text } else { text + "%" }
+        (self.format)(&(self.lens.get)(config))
     }
 
     fn control(&self, _: &C) -> Control {

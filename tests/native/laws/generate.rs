@@ -16,7 +16,7 @@ use crate::page_tests::page::offered_values;
 
 const INTEGERS: &[&str] = &["0", "1", "2", "3", "7", "20", "100", "1000"];
 const DURATIONS: &[&str] = &["0ms", "1ms", "2ms", "5ms", "20ms", "100ms", "1s", "5s", "30s", "1h", "1d"];
-const PERCENTAGES: &[&str] = &["0", "1", "10", "50", "90", "99", "99.9", "100"];
+const PERCENTAGES: &[&str] = &["0", "1%", "10", "50", "90", "99", "99.9", "100"];
 /// How often a value is drawn again if the setting rejects it or already has it.
 const N_DRAWS: usize = 30;
 /// How many links of the corpus supply values. New links are appended, so new content does not reshuffle the cases.

@@ -52,6 +52,27 @@ fn check_setting<C: Config>(config: &C, setting: &Setting<C>, quantity: Quantity
     assert!((amount(&value) - amount(&meant)).abs() < 5e-7, "{key}: {typed} became {value}");
 }
 
+#[test]
+fn an_availability_that_may_be_a_fraction_is_refused_wherever_it_comes_from() {
+    check_bare_fraction::<faultline::labs::availability::Spec>("target");
+    check_bare_fraction::<faultline::labs::quorum::Spec>("node");
+}
+
+fn check_bare_fraction<C: Config>(key: &str) {
+    let setting = C::SETTINGS.iter().find(|setting| setting.key == key).expect(key);
+    let mut config = C::default();
+    assert!(setting.value.read(&mut config, "0.99").is_err(), "{key}");
+
+    for query in [format!("{key}=0.99"), format!("live=on&set=200ms+{key}=0.99")] {
+        let (linked, warnings) = C::from_query(&query);
+        assert_eq!(setting.value.write(&linked), setting.value.write(&config), "{query}");
+        assert!(warnings.iter().any(|warning| warning.key == key || warning.key == "set"), "{query}");
+    }
+
+    assert_eq!(setting.value.read(&mut config, "0.99%"), Ok(()));
+    assert_eq!(setting.value.write(&config), "0.99%");
+}
+
 fn is_numeric(c: char) -> bool {
     c.is_ascii_digit() || c == '.'
 }

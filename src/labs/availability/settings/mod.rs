@@ -23,7 +23,9 @@ use crate::lab_kit::settings::setting::{
 };
 use crate::platform::number::{self, NumberError, Quantity};
 use crate::platform::query::truncate;
-use crate::platform::query_values::{Choices, parse_builtin, parse_count, parse_percent};
+use crate::platform::query_values::{
+    Choices, format_availability, parse_availability, parse_builtin, parse_count, parse_percent,
+};
 
 /// The choices for the number of replicas that must be up.
 const COUNTS: [&str; 5] = ["1", "2", "3", "4", "5"];
@@ -260,9 +262,9 @@ impl Config for AvailabilityConfig {
             &TextSetting {
                 lens: lens!(target),
                 parse: |text| {
-                    if text.trim().is_empty() { Ok(None) } else { parse_percent(text).map(Some) }
+                    if text.trim().is_empty() { Ok(None) } else { parse_availability(text).map(Some) }
                 },
-                format: |target| target.as_ref().map(Decimal::to_string).unwrap_or_default(),
+                format: |target| target.as_ref().map(format_availability).unwrap_or_default(),
                 control: Control::Number(Quantity::Availability),
             },
         )

@@ -26,8 +26,8 @@ use crate::lab_kit::sim::scenario::{self, Scenario, SimConfig, scenario_field};
 use crate::platform::number::Quantity;
 use crate::platform::query::QueryParams;
 use crate::platform::query_values::{
-    Choices, choice_name, format_sync, millionths, n_clients, parse_builtin, parse_latency, parse_percent, parse_sync,
-    steps_param,
+    Choices, choice_name, format_availability, format_sync, millionths, n_clients, parse_availability, parse_builtin,
+    parse_latency, parse_sync, steps_param,
 };
 
 /// Maximum replication factor N.
@@ -387,8 +387,8 @@ impl Config for QuorumConfig {
             strings::NODE_LABEL,
             &TextSetting {
                 lens: lens!(node),
-                parse: parse_percent,
-                format: Decimal::to_string,
+                parse: parse_availability,
+                format: format_availability,
                 control: Control::Number(Quantity::Availability),
             },
         ),

@@ -18,7 +18,7 @@ use crate::labs::quorum::settings::{OpenPanel, QuorumConfig};
 use crate::labs::quorum::strings;
 use crate::labs::quorum::tabs::metrics::strict_note;
 use crate::platform::number::Quantity;
-use crate::platform::query_values::parse_percent;
+use crate::platform::query_values::{format_availability, parse_percent};
 use crate::study::solve::Inputs;
 use crate::ui::text_field::{TextField, Validator, error_sentence};
 
@@ -91,7 +91,8 @@ fn inputs(config: &QuorumConfig, r: u8) -> Inputs {
 fn replica_availability_field(session: &Session<QuorumConfig>) -> Html {
     let own = session.clone();
     let on_input = Callback::from(move |input| own.set("node", input));
-    let validate: Validator = Rc::new(|text| parse_percent(text).map(|node| node.to_string()).map_err(error_sentence));
+    let validate: Validator =
+        Rc::new(|text| parse_percent(text).map(|node| format_availability(&node)).map_err(error_sentence));
 
     html! {
         <span class="quorum-inputs" data-setting="node">
@@ -100,7 +101,7 @@ fn replica_availability_field(session: &Session<QuorumConfig>) -> Html {
                 <TextField
                     id="replica-availability"
                     label={strings::NODE_LABEL}
-                    value={session.config.node.to_string()}
+                    value={format_availability(&session.config.node)}
                     {validate}
                     {on_input}
                     quantity={Quantity::Availability}

@@ -27,7 +27,7 @@ pub fn parse_percent(text: &str) -> Result<Decimal, String> {
 ///
 /// # Errors
 /// Gives the spelling of both readings.
-pub fn reject_bare_fraction(text: &str) -> Result<(), String> {
+fn reject_bare_fraction(text: &str) -> Result<(), String> {
     let is_fraction = |number: &Decimal| *number > Decimal::ZERO && *number <= Decimal::from(1);
     let Some(number) = parse_percent(text).ok().filter(|number| is_fraction(number) && !text.contains('%')) else {
         return Ok(());

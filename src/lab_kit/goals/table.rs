@@ -39,7 +39,8 @@ impl<C, R: ?Sized, O> Table<C, R, O> {
     ) -> &mut Measure {
         let check = parse.clone();
         self.evaluators.push(Box::new(move |config, run, text, is_max| {
-            let bound = Bound { value: parse(text).ok()?, text: text.to_owned(), is_max };
+            // A condition's label has its own unit.
+            let bound = Bound { value: parse(text).ok()?, text: text.trim_end_matches('%').to_owned(), is_max };
             Some(evaluate(config, run, bound))
         }));
         self.vocabulary.add(name, example, Box::new(move |text| check(text).map(drop)))

@@ -99,6 +99,14 @@ fn plausible_mistakes_are_bad_values() {
 }
 
 #[test]
+fn an_availability_may_have_the_percent_sign_that_its_warning_suggests() {
+    for (lab, name) in [("alarm", "objective_min"), ("availability", "availability_min"), ("store", "availability_min")]
+    {
+        assert_eq!(vocabulary(lab).check(name, "99.9%"), Ok(()), "{lab}");
+    }
+}
+
+#[test]
 fn an_embed_warns_in_finite_and_live_runs() {
     for descriptor in DESCRIPTORS {
         let lab = descriptor.lab.id;

@@ -9,7 +9,7 @@ use crate::lab_kit::goals::values::{percent, whole};
 use crate::lab_kit::goals::{Condition, Table};
 use crate::labs::availability::settings::AvailabilityConfig;
 use crate::labs::availability::strings;
-use crate::platform::query_values::reject_bare_fraction;
+use crate::platform::query_values::parse_availability;
 
 /// Returns the lab's table of goal measures.
 pub fn measures() -> Table<AvailabilityConfig, AvailabilityRun> {
@@ -44,8 +44,7 @@ pub fn measures() -> Table<AvailabilityConfig, AvailabilityRun> {
 }
 
 fn probability(text: &str) -> Result<Probability, String> {
-    reject_bare_fraction(text)?;
-    let spec = Spec::percent(percent(text)?).map_err(|error| error.to_string())?;
+    let spec = Spec::percent(parse_availability(text)?).map_err(|error| error.to_string())?;
     Ok(Probability::from_spec(&spec))
 }
 

@@ -27,7 +27,7 @@ pub fn parse_percent(text: &str) -> Result<Decimal, String> {
 ///
 /// # Errors
 /// Gives the spelling of both readings.
-pub fn reject_bare_fraction(text: &str) -> Result<(), String> {
+fn reject_bare_fraction(text: &str) -> Result<(), String> {
     let is_fraction = |number: &Decimal| *number > Decimal::ZERO && *number <= Decimal::from(1);
     let Some(number) = parse_percent(text).ok().filter(|number| is_fraction(number) && !text.contains('%')) else {
         return Ok(());
@@ -48,6 +48,16 @@ pub fn reject_bare_fraction(text: &str) -> Result<(), String> {
 pub fn parse_availability(text: &str) -> Result<Decimal, String> {
     reject_bare_fraction(text)?;
     parse_percent(text)
+}
+
+/// Formats an availability in percent, so that [`parse_availability`] reads it.
+pub fn format_availability(percent: &Decimal) -> String {
+    with_needed_percent_sign(&percent.to_string())
+}
+
+/// Adds `%` to a number that is known to be a percentage, if it could otherwise be a fraction.
+pub fn with_needed_percent_sign(percent: &str) -> String {
+    if reject_bare_fraction(percent).is_ok() { percent.to_owned() } else { format!("{percent}%") }
 }
 
 /// Parses a seed.

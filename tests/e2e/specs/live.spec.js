@@ -195,6 +195,31 @@ test.describe("a link to a paused run", () => {
   });
 });
 
+test("the frame of the map's chosen cell stays inside that cell at N = 9", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openLab(page, "quorum", "live=34ms&at=34ms&distance=5ms..45ms&n=9&w=4&r=3");
+  const chosen = page.locator(".pair-map :checked");
+  await expect(chosen).toBeVisible();
+  const overhang = await chosen.evaluate((input) => input.offsetWidth - input.closest("label").offsetWidth);
+  expect(overhang).toBeLessThanOrEqual(1);
+});
+
+test("the names of the tabs keep apart in an embed of 688 px", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 600 });
+  await openLab(page, "quorum", `embed=1&${QUORUM}&at=156ms`);
+  await expect(page.getByRole("tab")).toHaveCount(5);
+  const narrowestGap = () =>
+    page.getByRole("tab").evaluateAll((tabs) => {
+      const names = tabs.map((tab) => {
+        const range = document.createRange();
+        range.selectNodeContents(tab);
+        return range.getBoundingClientRect();
+      });
+      return Math.min(...names.slice(1).map((name, index) => name.left - names[index].right));
+    });
+  await expect.poll(narrowestGap).toBeGreaterThanOrEqual(13);
+});
+
 /** Crashes the leader, and plays on past the pause at the lost write. */
 async function playUntilTimeout(page, lab) {
   await lab.target("Crash A").click();

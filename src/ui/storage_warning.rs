@@ -1,5 +1,5 @@
-//! Warnings about the persistence of the student's answers: blocked or full storage, corrupt lines and an overdue
-//! backup. They appear above every flashcard page until the student deals with them.
+//! Warnings about the persistence of the student's answers: blocked or full storage, corrupt lines, another site's
+//! frame and an overdue backup. They appear above every flashcard page until the student deals with them.
 
 use yew::prelude::*;
 
@@ -14,6 +14,8 @@ use crate::study::progress::{ProgressHandle, StorageStatus};
 
 /// Maximum number of corrupt lines displayed. The downloaded file has them all.
 const N_LINES_SHOWN: usize = 20;
+const SAVE_ANSWERS: &str = "Save my answers";
+const SAVE_PROGRAMS: &str = "Save my programs";
 
 /// Renders all current warnings; usually none.
 pub fn storage_warnings(handle: &ProgressHandle) -> Html {
@@ -21,9 +23,14 @@ pub fn storage_warnings(handle: &ProgressHandle) -> Html {
         <div class="keeping">
             { status_warning(handle) }
             { for handle.quarantined.iter().map(|(store, text)| corrupt_lines_notice(handle, store, text)) }
-            { if handle.is_backup_due { backup_reminder(handle) } else { placeholder() } }
+            { loss_warning(handle, "Back up your answers", SAVE_ANSWERS) }
         </div>
     }
+}
+
+/// Renders those that concern the protocol editor, which reports blocked or full storage itself.
+pub fn program_warnings(handle: &ProgressHandle) -> Html {
+    html! { <div class="keeping">{ loss_warning(handle, "Back up your programs", SAVE_PROGRAMS) }</div> }
 }
 
 fn status_warning(handle: &ProgressHandle) -> Html {
@@ -46,26 +53,47 @@ fn status_warning(handle: &ProgressHandle) -> Html {
              version. Until then, new answers are saved beside the others.",
         ),
     };
-    notice(title, html! { <><p>{ explanation }</p><p class="actions">{ backup_button(handle) }</p></> })
+    notice(title, html! { <><p>{ explanation }</p><p class="actions">{ backup_button(handle, SAVE_ANSWERS) }</p></> })
 }
 
 /// Renders the button that downloads a backup.
-fn backup_button(handle: &ProgressHandle) -> Html {
+fn backup_button(handle: &ProgressHandle, name: &'static str) -> Html {
     let handle = handle.clone();
-    button("Save my answers", Callback::from(move |_| drop(backup::download(&handle))))
+    button(name, Callback::from(move |_| drop(backup::download(&handle))))
 }
 
-fn backup_reminder(handle: &ProgressHandle) -> Html {
+/// Says so if the browser may delete work that has been saved.
+fn loss_warning(handle: &ProgressHandle, reminder_title: &'static str, button_name: &'static str) -> Html {
+    if let Some(link) = embed::framed_link() {
+        return new_tab_offer(link, backup_button(handle, button_name));
+    }
+    if handle.is_backup_due { backup_reminder(handle, reminder_title, button_name) } else { placeholder() }
+}
+
+fn new_tab_offer(link: String, backup_button: Html) -> Html {
+    let explanation = "Your browser keeps work that you do here apart from your other work, and may delete it when it \
+                       closes. Work in a new tab instead. If you have already begun here, save your work as a file, and \
+                       import it there under Quiz, Settings and backup.";
+    let actions = html! {
+        <p class="actions">
+            <a key="new-tab" class="button primary" href={link} target="_blank" rel="noopener">{ "Open in a new tab" }</a>
+            { backup_button }
+        </p>
+    };
+    notice("This page is inside another site", html! { <><p>{ explanation }</p>{ actions }</> })
+}
+
+fn backup_reminder(handle: &ProgressHandle, title: &'static str, button_name: &'static str) -> Html {
     let later = handle.clone();
-    let explanation = "You have studied for a week, and this browser may delete its data without asking. Save your \
-                       answers as a file.";
+    let explanation =
+        "Your work is stored only in this browser, which may delete it without asking. Save it as a file.";
     let buttons = html! {
         <p class="actions">
-            { backup_button(handle) }
+            { backup_button(handle, button_name) }
             { button("Remind me in a week", Callback::from(move |_| later.postpone_backup())) }
         </p>
     };
-    notice("Back up your answers", html! { <><p>{ explanation }</p>{ buttons }</> })
+    notice(title, html! { <><p>{ explanation }</p>{ buttons }</> })
 }
 
 /// Renders the notice for quarantined lines that could not be parsed, with buttons to download or discard them.

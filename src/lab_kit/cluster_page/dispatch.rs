@@ -5,6 +5,7 @@ use faultline_model::tick::Tick;
 
 use crate::lab_kit::live::user_actions;
 use crate::lab_kit::page_state::{self, Move, PageState, scene};
+use crate::lab_kit::sim::limit::Limit;
 use crate::lab_kit::sim::live_params::{CHANGES_MAX, SettingChange, config_at};
 use crate::lab_kit::sim::scenario::SimConfig;
 use crate::viz::cluster::actions::UserActionKind;
@@ -31,7 +32,8 @@ pub fn suggestion<C: SimConfig>(state: &PageState<C>) -> Option<UserActionKind> 
 }
 
 /// Returns what a fault, a repair or a changed setting does to the page. Doing what the story suggests counts as
-/// pressing its main button. If the run is rewound, later actions are discarded and the run forks there.
+/// pressing its main button. If the run is rewound, later actions are discarded and the run forks there. A run that
+/// has reached a [`Limit`] stays as it is.
 pub fn live_actions<C: SimConfig>(
     state: &PageState<C>,
     time: ActionTime,
@@ -43,6 +45,12 @@ pub fn live_actions<C: SimConfig>(
     }
 
     let at = next_tenth(time.at);
+    let mut forked = state.scene().clone();
+    fork(&mut forked, time, at);
+    if Limit::of_time(time.at).is_some() || Limit::of_size(&forked).is_some() {
+        return Vec::new();
+    }
+
     // Try a change on a copy first, because the open goal may have locked the setting.
     if let UserActionKind::Set(key, value) = &kind {
         let mut changed = state.scene().clone();
@@ -100,16 +108,11 @@ fn fork<C: SimConfig>(config: &mut C, time: ActionTime, at: Tick) {
     scenario.at = None;
 }
 
-/// Records where the playhead rests, so that a reload returns there. A live run grows to that time only if `may_grow`.
-pub fn record_pause<C: SimConfig>(config: &mut C, at: Tick, may_grow: bool) {
-    let scenario = config.scenario_mut();
-    let is_live = scenario.live.until.is_some();
-    if !is_live {
-        scenario.at = Some(at);
-    } else if may_grow {
-        let is_playing = false;
-        record_progress(config, at, is_playing);
-    }
+/// Records where the playhead rests and how far a live run has advanced, so that the URL opens paused there.
+pub fn record_pause<C: SimConfig>(config: &mut C, time: ActionTime) {
+    let is_playing = false;
+    record_progress(config, time.now, is_playing);
+    config.scenario_mut().at = Some(time.at);
 }
 
 /// Lets a live run grow to `at`, if that lies beyond its end. Unless it `is_playing`, it will open paused.
@@ -147,4 +150,22 @@ fn add_change<C: SimConfig>(config: &mut C, at: Tick, key: &'static str, value: 
 /// Rounds up to the next tenth of a millisecond, the resolution of user actions.
 pub fn next_tenth(at: Tick) -> Tick {
     Tick((at.0 / 100 + 1) * 100)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::labs::quorum::Spec as QuorumConfig;
+
+    #[test]
+    fn a_pause_is_recorded_wherever_it_is_in_the_run() {
+        // The playhead, how far the run has advanced, and the end that the link must have.
+        for (at, now, until) in [(300, 300, 300), (200, 200, 200), (250, 300, 300), (100, 100, 200)] {
+            let [at, now, until] = [at, now, until].map(Tick::from_millis);
+            let mut config: QuorumConfig = scene::parse("live=200ms");
+
+            record_pause(&mut config, ActionTime { at, now });
+            assert_eq!((config.scenario().at, config.scenario().live.until), (Some(at), Some(until)));
+        }
+    }
 }

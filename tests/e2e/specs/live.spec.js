@@ -156,6 +156,70 @@ test("a paused run keeps its results across a reload and a look at the challenge
   await expect(lab.live.tally).toHaveText(tally);
 });
 
+test.describe("a link to a paused run", () => {
+  test.use({ contextOptions: { reducedMotion: "no-preference" } });
+
+  /** Opens a link, and checks that it waits at the time `at`. */
+  async function expectPausedAt(page, lab, link, at) {
+    await page.goto(link);
+    expect(new URL(await lab.live.shareLink()).searchParams.get("at")).toBe(at);
+    await expect(lab.playback.play).toBeVisible();
+  }
+
+  const RUNS = [
+    ...[...Object.keys(FAULTS), "families"].map((id) => [id, "live=on"]),
+    ["quorum", `challenge=stale-read&${QUORUM}`],
+  ];
+
+  for (const [id, query] of RUNS) {
+    test(`${id}?${query}: opens paused, from Share and from the address bar`, async ({ page }) => {
+      const lab = await openLab(page, id, query);
+      const start = new URL(await lab.live.shareLink()).searchParams;
+      expect(start.get("at"), "a playing run's link plays on").toBeNull();
+      await expect.poll(async () => new URL(await lab.live.shareLink()).searchParams.get("live")).not.toBe(start.get("live"));
+
+      await lab.playback.pause.click();
+      const shared = await lab.live.shareLink();
+      const at = new URL(shared).searchParams.get("at");
+      expect(at).not.toBeNull();
+      await expect.poll(() => parameter(page, "at")).toBe(at);
+
+      for (const link of [page.url(), shared]) await expectPausedAt(page, lab, link, at);
+    });
+  }
+
+  test("the address follows a rewound run back to now", async ({ page }) => {
+    const lab = await openLab(page, "quorum", `${QUORUM}&at=100ms`);
+    await lab.button("Back to now").click();
+    await expect.poll(() => parameter(page, "at")).toBe("156ms");
+  });
+});
+
+test("the frame of the map's chosen cell stays inside that cell at N = 9", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openLab(page, "quorum", "live=34ms&at=34ms&distance=5ms..45ms&n=9&w=4&r=3");
+  const chosen = page.locator(".pair-map :checked");
+  await expect(chosen).toBeVisible();
+  const overhang = await chosen.evaluate((input) => input.offsetWidth - input.closest("label").offsetWidth);
+  expect(overhang).toBeLessThanOrEqual(1);
+});
+
+test("the names of the tabs keep apart in an embed of 688 px", async ({ page }) => {
+  await page.setViewportSize({ width: 688, height: 600 });
+  await openLab(page, "quorum", `embed=1&${QUORUM}&at=156ms`);
+  await expect(page.getByRole("tab")).toHaveCount(5);
+  const narrowestGap = () =>
+    page.getByRole("tab").evaluateAll((tabs) => {
+      const names = tabs.map((tab) => {
+        const range = document.createRange();
+        range.selectNodeContents(tab);
+        return range.getBoundingClientRect();
+      });
+      return Math.min(...names.slice(1).map((name, index) => name.left - names[index].right));
+    });
+  await expect.poll(narrowestGap).toBeGreaterThanOrEqual(13);
+});
+
 /** Crashes the leader, and plays on past the pause at the lost write. */
 async function playUntilTimeout(page, lab) {
   await lab.target("Crash A").click();

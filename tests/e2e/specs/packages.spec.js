@@ -118,7 +118,7 @@ test("a lecturer's title stays text, and cmi5 gets the chosen pass mark as its m
 });
 
 test("one key press makes one package, with a progress bar, and the button keeps the focus", async ({ page }) => {
-  const button = await choosePackage(page, "The whole course", "cmi5 (xAPI)");
+  const button = await choosePackage(page, "All of Faultline’s topics", "cmi5 (xAPI)");
   const held = [];
   await page.route(ARCHIVE, (route) => held.push(route));
   await button.focus();
@@ -169,4 +169,18 @@ test("a challenge's homework form makes its package in both versions of SCORM", 
     expect(courseOf(unpacked, "wait-for-two")).toMatchObject({ standard, cards: [["wait-for-two", true]] });
     unpacked.remove();
   }
+});
+
+test("Package all challenges opens the ready-made packages with that one chosen", async ({ page }) => {
+  await open(page, "write/?c=wait-for-two");
+  await page.getByText("Set it as homework").click();
+  await page.getByRole("link", { name: "Package all challenges" }).click();
+  const contents = page.getByRole("combobox", { name: "Contents" });
+  await expect(contents).toHaveValue("All programming challenges");
+  await expect(contents).toBeFocused();
+  await expect(contents).toBeInViewport();
+
+  const unpacked = await unpackFrom(page.getByRole("button", { name: "Download the package" }));
+  expect(unpacked.name).toBe("faultline-scorm12-all-challenges.zip");
+  unpacked.remove();
 });

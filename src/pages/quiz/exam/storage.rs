@@ -9,8 +9,9 @@ use yew::prelude::*;
 use super::problem_code::pose;
 use crate::platform::browser;
 use crate::study::exam::{
-    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Sitting, Version, exam_id,
+    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
 };
+use crate::study::progress::backup_reminder::WorkStorage;
 use crate::study::progress::storage::LocalStorage;
 use crate::study::progress::storage_events::use_storage_refresh;
 
@@ -66,6 +67,12 @@ impl AttemptHandle {
         self.sitting.as_ref()?.attempt.submitted_at
     }
 
+    /// Grades the attempt on screen, once it has been handed in.
+    pub fn report(&self) -> Option<Report<'_>> {
+        let sitting = self.sitting.as_deref().filter(|sitting| sitting.attempt.submitted_at.is_some())?;
+        Some(Report::new(sitting).beside(&self.others_at_this_exam(), browser::local_time().at))
+    }
+
     /// Returns the id of the attempt that the page is about.
     fn shown_id(&self) -> Option<AttemptId> {
         let shown = self.sitting.as_ref().map(|sitting| &sitting.attempt);
@@ -93,7 +100,7 @@ impl AttemptHandle {
             None => Attempt::begin(paper, now),
         };
         self.dispatch(move |state| {
-            state.tab.begin(&LocalStorage, attempt);
+            state.tab.begin(&WorkStorage, attempt);
             state.set_aside = None;
         });
     }
@@ -102,7 +109,7 @@ impl AttemptHandle {
     pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
         let Some(sitting) = self.sitting.clone() else { return };
         let now = browser::local_time().at;
-        self.dispatch(move |state| sitting.update(&mut state.tab, &LocalStorage, now, update));
+        self.dispatch(move |state| sitting.update(&mut state.tab, &WorkStorage, now, update));
     }
 
     pub fn submit(&self) {

@@ -7,10 +7,11 @@ use super::card_export::CardExport;
 use super::embedded_cards::EmbeddedCards;
 use super::homework_list::HomeworkList;
 use super::items::Contents;
-use super::links::{can_be_unpacked, course_query, quiz_query};
+use super::links::{can_be_unpacked, course_query, excerpt_query, quiz_query};
 use super::package::PackageForm;
 use super::state::CourseHandle;
 use crate::pages::teach::own_work::now;
+use crate::pages::teach::packages::CHALLENGES_QUERY;
 use crate::pages::teach::share::copy::{CopyButton, link_field, local_warning};
 use crate::platform::browser;
 use crate::platform::navigation::{Site, use_site};
@@ -49,13 +50,20 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
     });
     let (edited_at, query) = &*version;
 
+    // The export form rewrites the query, which must not open another fold.
+    let first_query = use_state(|| site.location.query.clone());
+    let starts_at_challenges = *first_query == CHALLENGES_QUERY;
+
     let blocker = problem.clone().or(contents.entries.is_empty().then(|| "Add a topic first.".to_owned()));
     let no_cards = (contents.n_cards() == 0).then(|| "This needs cards. Add a topic or a deck.".to_owned());
 
     let link_form = unless_blocked(blocker.as_ref(), course_link(&site, query));
     let quiz_form = unless_blocked(
         blocker.as_ref().or(no_cards.as_ref()),
-        html! { <QuizForm course={course.clone()} contents={contents.clone()} query={query.clone()} /> },
+        html! {
+            <QuizForm course={course.clone()} contents={contents.clone()} query={query.clone()}
+                edited_at={*edited_at} />
+        },
     );
     let homework_form = unless_blocked(
         card_problem.as_ref().or(no_cards.as_ref()),
@@ -65,19 +73,21 @@ pub fn Handouts(HandoutsProps { course, contents, problem, card_problem, decks }
         },
     );
     let export_form = html! { <CardExport contents={contents.clone()} decks={decks.clone()} /> };
-    let package_form =
-        html! { <PackageForm course={course.clone()} contents={contents.clone()} decks={decks.clone()} {blocker} /> };
+    let package_form = html! {
+        <PackageForm course={course.clone()} contents={contents.clone()} decks={decks.clone()} {blocker}
+            {starts_at_challenges} />
+    };
 
     let is_export = site.location.route == Route::CardExport;
     html! {
         <section class="handouts" aria-labelledby="handouts">
             <header><h2 id="handouts">{ "Hand it out" }</h2></header>
             <div>
-                { handout("Course link", "Lessons, labs and cards, in your order", !is_export, link_form) }
+                { handout("Course link", "Lessons, labs and cards, in your order", !is_export && !starts_at_challenges, link_form) }
                 { handout("Quiz", "Daily practice with these cards", CLOSED, quiz_form) }
                 { handout("Homework or practice exam", "One for each week, with questions that you choose", CLOSED, homework_form) }
                 { handout("Export the cards", "For a graded Moodle quiz, Anki or paper", is_export, export_form) }
-                { handout("LMS package", "Tracks practice in Moodle or Canvas", CLOSED, package_form) }
+                { handout("LMS package", "Tracks practice in Moodle or Canvas", starts_at_challenges, package_form) }
             </div>
         </section>
     }
@@ -131,15 +141,18 @@ struct QuizFormProps {
     contents: Contents,
     /// The query of the course's link.
     query: String,
+    edited_at: u64,
 }
 
 /// The quiz link, with the last topic that it covers and an optional exam date.
 #[component]
-fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
+fn QuizForm(QuizFormProps { course, contents, query, edited_at }: &QuizFormProps) -> Html {
     let site = use_site();
     let HandoutSettings { quiz_up_to: last_topic, quiz_date: date, .. } = &course.value.handouts;
     let last_index = contents.entries.iter().position(|entry| entry.topic_id().as_ref() == Some(last_topic));
     let n_items = last_index.map_or(contents.entries.len(), |index| index + 1);
+    let is_whole = n_items == contents.entries.len();
+    let attached = if is_whole { query.clone() } else { excerpt_query(contents, n_items, *edited_at) };
 
     let mut options = vec![(String::new(), "The last topic".to_owned())];
     options.extend(contents.entries.iter().filter_map(|entry| Some((entry.topic_id()?, entry.title().to_owned()))));
@@ -162,7 +175,7 @@ fn QuizForm(QuizFormProps { course, contents, query }: &QuizFormProps) -> Html {
                 </label>
             </div>
             { status(warning.to_owned()) }
-            { link(&site, &Route::Quiz, &quiz_query(query, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
+            { link(&site, &Route::Quiz, &quiz_query(&attached, n_items, date), ["Quiz link", "Copy quiz link", "Try it"]) }
             <EmbeddedCards topics={contents.topics()} />
         </>
     }

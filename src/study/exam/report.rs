@@ -8,6 +8,7 @@ use super::report_escape::{NO_ANSWER, escape};
 use super::sitting::{ShownAnswer, Sitting};
 use crate::content::{Distractor, Topic, feedback_for};
 use crate::platform::course_path::in_course_order;
+use crate::platform::local_date::DAY_MS;
 use crate::study::progress::{Rating, Review};
 use crate::study::question::Grade;
 use crate::ui::format::pluralise;
@@ -19,6 +20,9 @@ pub const TITLE_PREFIX: &str = "Title: ";
 /// Prefix of the line with the id of homework. Its link has the id too, but mail programs cut and rewrite links.
 pub const ID_PREFIX: &str = "Homework id: ";
 
+/// How long after it was begun homework that ran out of time withholds its right answers.
+const WITHHELD_MS: u64 = 7 * DAY_MS as u64;
+
 /// A graded attempt.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Report<'a> {
@@ -29,8 +33,8 @@ pub struct Report<'a> {
     pub answers: &'a [ShownAnswer],
     /// One grade per question, in order.
     pub grades: Vec<Grade>,
-    /// Whether another attempt at the same questions has run out of time.
-    is_other_timed_out: bool,
+    /// Whether this attempt, or another at the same questions, has run out of time and may still get more.
+    may_get_extra_time: bool,
 }
 
 impl<'a> Report<'a> {
@@ -43,18 +47,20 @@ impl<'a> Report<'a> {
             attempt,
             answers,
             grades: grades.collect(),
-            is_other_timed_out: false,
+            may_get_extra_time: attempt.clock.left_ms(version.config.limit_ms()) == 0,
         }
     }
 
-    /// Takes account of the browser's `others` at this exam. A student whose time has run out could otherwise start
+    /// Takes account of the time, and of the browser's `others` at this exam. A student whose time has run out could otherwise start
     /// afresh, hand in at once and read the right answers.
     #[must_use]
     pub fn beside(self, others: &[&Attempt], now: u64) -> Report<'a> {
         // The fingerprint includes the time limit, so the attempt that has the extra time is not held back.
         let mut at_same_paper = others.iter().filter(|other| other.paper.fingerprint == self.attempt.paper.fingerprint);
-        let is_other_timed_out = at_same_paper.any(|other| other.is_timed_out(now));
-        Report { is_other_timed_out, ..self }
+        let is_recent = |attempt: &Attempt| now < attempt.clock.started_at.saturating_add(WITHHELD_MS);
+        let may_get_extra_time = self.is_timed_out() && is_recent(self.attempt)
+            || at_same_paper.any(|other| other.is_timed_out(now) && is_recent(other));
+        Report { may_get_extra_time, ..self }
     }
 
     /// Returns (right answers, answers asked for).
@@ -93,7 +99,7 @@ impl<'a> Report<'a> {
     pub fn shows_key(&self) -> bool {
         // A link that has lost its title still opens the attempt.
         let is_homework = self.config.is_homework() || self.attempt.config().is_homework();
-        !(is_homework && (self.is_timed_out() || self.is_other_timed_out))
+        !(is_homework && self.may_get_extra_time)
     }
 
     /// Formats the time taken.
@@ -305,6 +311,16 @@ mod tests {
         check_key(&Report::new(&sitting(&ended(&homework(), LIMIT_MS))), false);
         check_key(&Report::new(&sitting(&ended(&homework(), 9))), true);
         check_key(&Report::new(&sitting(&ended(EXAM, LIMIT_MS))), true);
+    }
+
+    #[test]
+    fn the_key_is_shown_a_week_after_the_homework_was_begun() {
+        let timed_out = ended(&homework(), LIMIT_MS);
+        let [own, afresh] = [&timed_out, &ended(&homework(), 9)].map(sitting);
+        for (now, is_shown) in [(WITHHELD_MS - 1, false), (WITHHELD_MS, true)] {
+            check_key(&Report::new(&own).beside(&[], now), is_shown);
+            check_key(&Report::new(&afresh).beside(&[&timed_out], now), is_shown);
+        }
     }
 
     #[test]

@@ -301,7 +301,7 @@ fn mistake_view(mistake: &Mistake, column: &Column) -> Html {
     html! {
         <li>
             <strong>{ heading }</strong>
-            <p>{ format!("Question {}: {}", column.label, answer.question) }</p>
+            <p>{ format!("Question {}: {}", column.label, column.question_beside(answer)) }</p>
             <p hidden={!shows_given}>{ format!("✗ Answered: {}", answer.given) }</p>
             <p>{ format!("✓ Right answer: {}", answer.right) }</p>
             { run_link(answer.run.as_ref(), "Show it in the lab") }

@@ -28,6 +28,8 @@ pub struct ClassResults {
 pub struct Column {
     /// The question's number, with a letter for a part of a problem, and with a remark if the latest version lacks it.
     pub label: String,
+    /// The question as the latest version that has it words it.
+    wording: String,
     /// One entry per submission. `None` if that student's version lacks the question.
     pub answers: Vec<Option<ReportedAnswer>>,
 }
@@ -56,7 +58,11 @@ impl ClassResults {
                 if known.is_none() {
                     let version = if nth == 0 { "" } else { " (removed)" };
                     let label = format!("{}{version}", asked.label);
-                    columns.push(Column { label, answers: vec![None; submissions.len()] });
+                    columns.push(Column {
+                        label,
+                        wording: asked.question.clone(),
+                        answers: vec![None; submissions.len()],
+                    });
                 }
 
                 used.push(at);
@@ -181,11 +187,15 @@ impl Column {
         self.asked().filter(|answer| answer.is_right).count()
     }
 
-    /// Returns the question as the first report words it, and says so if the others have other numbers.
+    /// Returns the question in its latest wording, and says so if the students have different numbers.
     pub fn question(&self) -> String {
-        let question = self.asked().next().map_or("", |answer| &answer.question);
         let remark = if self.numbers_differ() { " (The numbers differ between students.)" } else { "" };
-        format!("{question}{remark}")
+        format!("{}{remark}", self.wording)
+    }
+
+    /// Returns the question to show beside one student's answer. That answer is right only for its own numbers.
+    pub fn question_beside<'a>(&'a self, answer: &'a ReportedAnswer) -> &'a str {
+        if self.numbers_differ() { &answer.question } else { &self.wording }
     }
 
     fn numbers_differ(&self) -> bool {

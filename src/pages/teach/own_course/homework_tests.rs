@@ -552,6 +552,7 @@ fn a_corrected_key_outlasts_the_correction_of_typos() {
     let (classes, notes) = tables(&(early + &late));
     let n_right: Vec<usize> = classes[0].columns.iter().map(|column| column.n_right()).collect();
     assert_eq!((n_right, classes[0].rewordings().len(), notes), (vec![2, 2, 0], 0, Vec::new()));
+    assert_eq!(classes[0].columns[0].question(), "Which replica takes writes?");
 }
 
 #[test]

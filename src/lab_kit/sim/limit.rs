@@ -45,6 +45,6 @@ impl Limit {
             Limit::Changes => format!("its limit of {CHANGES_MAX} setting changes"),
             Limit::Length => "the size limit of a link".to_owned(),
         };
-        format!("This run has reached {limit}. Press “Start again” to continue.")
+        format!("This run has reached {limit}. Press “Start again” for a new run.")
     }
 }

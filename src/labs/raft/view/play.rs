@@ -84,7 +84,7 @@ fn election_figures(config: &RaftConfig) -> [ReadOut; 2] {
     let FirstElections { n_split, median_wait, length } = *tries;
 
     let splits =
-        ReadOut::new(Glyph::risk(n_split, N_TRIES), "Split votes", format!("{n_split} of {N_TRIES}"), " tries");
+        ReadOut::new(Glyph::risk(n_split, N_TRIES), "Split votes", format!("{n_split} of {N_TRIES}"), " other runs");
     let wait = match median_wait {
         Some(wait) => rounded_ms(wait.0 as f64, 0),
         None => format!("over {}", rounded_ms(length.0 as f64, 0)),

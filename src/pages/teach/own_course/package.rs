@@ -26,7 +26,7 @@ const NO_PACKAGES: &str = "This copy of Faultline has no packages. They come wit
 const ALL_GONE: &str = "The course no longer has any of the questions that you chose. Choose others, or use all cards.";
 const ON_PASSING: &str = "A story’s questions and goals are a mark each. To pass, a student must answer everything that \
                           counts. They can try again, so the score shows practice. To update the package, upload a new \
-                          one over it, and they keep their answers.";
+                          one over it. They keep their answers, except to a question whose right answer you have changed.";
 
 #[derive(Properties, PartialEq)]
 pub struct PackageFormProps {

@@ -248,3 +248,29 @@ fn a_fair_race_makes_about_a_third_of_the_reads_stale() {
     assert!((27..=40).contains(&n_stale("fair")), "{}", n_stale("fair"));
     assert!(n_stale("worst") > 90);
 }
+
+#[test]
+fn a_replica_that_got_the_write_after_its_reply_is_said_to_have() {
+    let query = "live=740ms&distance=5ms..45ms&w=1&r=1&seed=6653&do=156.1 crash r2";
+    let config = labs::quorum::Spec::from_query(&encode_query(query)).0;
+    let facts = config.facts().remove(0);
+    let last_sentence = |anomaly: &Anomaly| {
+        let subject = Subject { system: 0, facts: facts.clone(), op: anomaly.op, anomaly: Some(*anomaly) };
+        let inquiry = inquire(&Question { config: config.clone(), subject, locked: Vec::new() });
+        inquiry.steps.last().unwrap().sentence.clone()
+    };
+
+    let sentences: Vec<String> = facts.anomalies().iter().map(last_sentence).collect();
+    assert!(!sentences[0].contains("after replying"), "C is still without the 1: {sentences:?}");
+    assert!(sentences.iter().any(|it| it.ends_with("B got the 5 only after replying.")), "{sentences:?}");
+}
+
+#[test]
+fn a_crash_that_turns_a_refusal_into_a_timeout_is_named() {
+    let query = "live=135ms&side=cp&workload=value&lat=3ms&timeout=24ms&do=95 partition r0 r1 | r2;98 crash r2";
+    let cause = explain_query::<labs::cap::Spec>(&encode_query(query)).remove(0).cause_sentence.unwrap();
+    assert!(
+        cause.contains("crash") && cause.ends_with("the request would still fail: it would be refused."),
+        "{cause}"
+    );
+}

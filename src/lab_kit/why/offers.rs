@@ -26,7 +26,8 @@ impl Helpful<'_> {
     /// Returns whether `other` leaves no reason to offer this change.
     fn is_outdone_by(&self, other: &Helpful) -> bool {
         let (own, others) = (self.flaws(), other.flaws());
-        if others.0 > own.0 || others.1 > own.1 {
+        let leaves_more_failures = others.0 && !own.0;
+        if leaves_more_failures || others.1 > own.1 {
             return false;
         }
 

@@ -129,6 +129,22 @@ impl Reruns {
         if cited.is_empty() { necessary.clone() } else { cited }
     }
 
+    /// Returns a fault without which a request that timed out is refused instead.
+    pub fn removal_that_leaves_a_refusal(&self) -> Option<&Change> {
+        if !self.anomaly.kind.is_failure() || self.anomaly.is_refused {
+            return None;
+        }
+
+        let leaves_a_refusal = |index: usize| {
+            let run = self.runs.run(Trial::new(Variation::Candidate(index), 0));
+            run.is_some_and(|run| {
+                run.facts.anomalies().iter().any(|other| other.is_refused && Some(other.op) == run.op)
+            })
+        };
+        let mut removals = self.changes.iter().enumerate().filter(|(_, change)| change.candidate == Candidate::Removal);
+        removals.find(|(index, _)| leaves_a_refusal(*index)).map(|(_, change)| change)
+    }
+
     /// Returns where the replay of a change starts, and when it shows its verdict: at the anomaly if that comes back, at
     /// a worse one, and otherwise at the client's last result.
     pub fn replay(&self, index: usize, outcome: &Outcome) -> (Tick, Tick) {

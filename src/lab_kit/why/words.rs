@@ -152,8 +152,16 @@ pub fn cause(reruns: &Reruns, findings: &Findings) -> Option<String> {
         }
         (_, [only]) => Some(format!("{} caused it.", capitalised(only.clone()))),
         (_, []) if reruns.has_untested_faults => None,
-        (_, []) => Some("No single fault is to blame: without any one, the rest are enough.".to_owned()),
+        (_, []) => Some(redundancy(reruns)),
         (_, several) => Some(format!("Together, {} caused it.", join_words(several, "and"))),
+    }
+}
+
+/// Says why no single fault is to blame. One of them may still decide whether a request times out or is refused.
+fn redundancy(reruns: &Reruns) -> String {
+    match reruns.removal_that_leaves_a_refusal() {
+        Some(change) => format!("Without {}, the request would still fail: it would be refused.", change.remedy.name),
+        None => "No single fault is to blame: without any one, the rest are enough.".to_owned(),
     }
 }
 

@@ -32,7 +32,9 @@ impl Wording<'_> {
             Fact::Failed { replies, shortfall, is_refused, kept_by } => {
                 self.failure(op, replies, *shortfall, *is_refused) + &self.remains(op, *kept_by)
             }
-            Fact::Answered { replies, lacks, differ } => self.answer(op, replies, *lacks, *differ),
+            Fact::Answered { replies, lacks, differ, caught_up } => {
+                self.answer(op, replies, *lacks, *differ) + &self.late_arrival(*lacks, *caught_up)
+            }
             Fact::Elected { leader, lacks: true } => {
                 format!("{} was elected leader without the {written}.", self.names.server(*leader))
             }
@@ -55,6 +57,12 @@ impl Wording<'_> {
     fn lost_by_timestamp(&self, moment: &Moment) -> String {
         let Some(Replacement::Timestamp { discard, skew }) = moment.replacement else { return String::new() };
         format!(" {}", self.timestamps(&discard, skew))
+    }
+
+    /// Says, after a space, why the picture shows a write on servers that replied without it.
+    fn late_arrival(&self, write: Option<OpId>, caught_up: u32) -> String {
+        let Some(write) = write.filter(|_| caught_up != 0) else { return String::new() };
+        format!(" {} got the {} only after replying.", self.servers(caught_up), self.written(write))
     }
 
     /// Names the servers that keep a failed write, after a space, if there are any.

@@ -43,8 +43,8 @@ pub enum Fact {
     /// The request timed out or was refused. `kept_by` is the set of servers that store a failed write all the same.
     Failed { replies: Replies, shortfall: Shortfall, is_refused: bool, kept_by: u32 },
     /// The client got a value. `lacks` is a write that it should have got, and `differ` says whether only some of the
-    /// servers had the value.
-    Answered { replies: Replies, lacks: Option<OpId>, differ: bool },
+    /// servers had the value. `caught_up` is the set of those that got the write while their reply was on its way.
+    Answered { replies: Replies, lacks: Option<OpId>, differ: bool, caught_up: u32 },
     /// A server became leader. `lacks` says whether the write had been made, and is not in its log.
     Elected { leader: u8, lacks: bool },
     /// A server discarded the write, perhaps for another. [`Moment::replacement`] says why.

@@ -29,7 +29,8 @@ impl RunFacts {
         let fact = if is_saved {
             Fact::Acknowledged(replies)
         } else {
-            Fact::Answered { replies, lacks, differ: self.do_replies_differ(operation, &exchange) }
+            let caught_up = lacks.map_or(0, |write| self.caught_up(self.operation(write), &exchange, at));
+            Fact::Answered { replies, lacks, differ: self.do_replies_differ(operation, &exchange), caught_up }
         };
         Some(Moment::new(at, operation.id, fact, self.evidence_of_result(operation, &exchange, at)))
     }
@@ -120,5 +121,15 @@ impl RunFacts {
         let has_missed =
             replies.iter().any(|reply| self.received(reply.replica, write, &of_write, reply.sent).is_none());
         of_read.rules.quorum.is_some() && replies.len() > 1 && has_missed
+    }
+
+    /// Returns the set of servers that first received a write after they had replied to a read, and before `at`.
+    fn caught_up(&self, write: &Operation, of_read: &Exchange, at: Tick) -> u32 {
+        let of_write = self.exchange(write);
+        let has_received = |replica: u8, by: Tick| self.received(replica, write, &of_write, by).is_some();
+
+        let mut replies = self.counted(of_read);
+        replies.retain(|reply| !has_received(reply.replica, reply.sent) && has_received(reply.replica, at));
+        self.servers_of(replies.iter().map(|reply| reply.replica))
     }
 }

@@ -215,7 +215,8 @@ test("answers given in another tab are merged at once, and forgotten in both", a
 });
 
 /** Returns the lines of a backup that has only a revision plan. */
-const planned = (at, exam, topics) => `${HEAD}settings,${at},retention=90,new=10,exam=${exam}\nfaultline-progress-topics,${topics}\n`;
+const planned = (at, exam, topics) =>
+  `${HEAD.replace("card,", `settings,${at},retention=90,new=10,exam=${exam}\ncard,`)}faultline-progress-topics,${topics}\n`;
 const keptPlan = async (page) => [/exam=(.*)/.exec(await kept(page))?.[1], await kept(page, "faultline.progress.topics")];
 
 test("a backup's plan replaces the student's own only when they choose it", async ({ page }) => {

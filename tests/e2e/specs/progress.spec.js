@@ -133,6 +133,8 @@ const refusePersistence = (page) =>
 
 test("a program asks for persistent storage, and brings a reminder after the first sitting", async ({ page }) => {
   await refusePersistence(page);
+  // A clock that is installed later cannot cancel the timers that the page has already set.
+  await page.clock.install();
   const note = message(page, "Back up your programs");
   await open(page, "write/?c=wait-for-two");
   await protocolEditor(page).program.fill("// mine");
@@ -149,6 +151,7 @@ test("a program asks for persistent storage, and brings a reminder after the fir
 
 test("an unfinished homework asks for persistent storage, and brings a reminder after the first sitting", async ({ page }) => {
   await refusePersistence(page);
+  await page.clock.install();
   const note = message(page, "Back up your answers");
   await open(page, "exam/?seed=7&n=4&minutes=none&topics=cap&title=Week+3");
   await expect(page.locator("html")).not.toHaveAttribute("data-asked-to-persist");

@@ -18,7 +18,7 @@ const EXCLUDED: [&str; 5] = ["target", "dist", ".git", ".tools", "node_modules"]
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Returns whether the command is built to run without its checkout.
-pub fn is_installation() -> bool {
+fn is_installation() -> bool {
     env::var("PROFILE").is_ok_and(|profile| profile == "release") || env::var_os(PREBUILT_ENV).is_some()
 }
 
@@ -47,7 +47,7 @@ fn embed_prebuilt(folder: &Path, out_dir: &Path) -> Result<(), String> {
 }
 
 fn build_and_embed(root: &Path, out_dir: &Path) -> Result<(), String> {
-    for name in ["src", "content", "crates", "static", "index.html", "xtask"] {
+    for name in ["src", "content", "crates", "labs", "static", "index.html", "xtask"] {
         println!("cargo::rerun-if-changed={name}");
     }
 

@@ -112,7 +112,7 @@
   // The program's clock waits while nobody can see it.
   new IntersectionObserver((seen) => root.toggleAttribute("data-offscreen", !seen.at(-1).isIntersecting)).observe(root);
 
-  /** Asks something of the program, now or when it starts. As in src/platform/script_flags.rs. */
+  /** Asks something of the program, now or when it starts. As in crates/platform/src/script_flags.rs. */
   function raiseFlag(name) {
     root.dataset[name] = "";
     document.dispatchEvent(new Event("faultline-flags"));

@@ -28,7 +28,7 @@ export function taken(name) {
 const TABS_POLL_MS = 20;
 
 /**
- * Asks a page's lab to render its closed tabs too, or to stop that. As in src/platform/script_flags.rs.
+ * Asks a page's lab to render its closed tabs too, or to stop that. As in crates/platform/src/script_flags.rs.
  * @param {Document} page
  * @param {boolean} areWanted
  */

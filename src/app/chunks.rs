@@ -15,15 +15,14 @@
 //!
 //! [`wasm_split`]: https://docs.rs/wasm_split_helpers
 
+use faultline_platform::content::Texts;
+use faultline_platform::loader::{DecodeTexts, PAGE_STYLES};
+use faultline_platform::route::Route;
 #[cfg(feature = "split")]
 use wasm_split_helpers::SplitLoaderError;
 use yew::Html;
 
-use crate::content::Texts;
-use crate::labs;
-use crate::pages;
-use crate::platform::loader::{DecodeTexts, PAGE_STYLES};
-use crate::platform::route::Route;
+use crate::{labs, pages};
 
 /// Renders a page. Returns `None` if its text bundles are not loaded.
 type PageView = fn(&Route) -> Option<Html>;
@@ -65,26 +64,20 @@ macro_rules! chunk_table {
                 [$(matches!(self, $users).then_some(stringify!($shared))),*].into_iter().flatten()
             }
 
-            #[cfg(all(not(feature = "split"), not(lab = "all")))]
-            fn linked_code(self) -> Option<EntryPoint> {
-                let lab = labs::view(self.name()).map(EntryPoint::Lab);
-                lab.or(Some(EntryPoint::Pages(pages::omitted::omitted_page, Texts::decode)))
-            }
-
-            #[cfg(all(not(feature = "split"), lab = "all"))]
+            #[cfg(not(feature = "split"))]
             fn linked_code(self) -> Option<EntryPoint> {
                 Some(match self {
                     $(Chunk::$variant => EntryPoint::Pages($view, Texts::decode),)*
-                    Chunk::Lab(id) => EntryPoint::Lab(labs::view(id)?),
+                    Chunk::Lab(id) => EntryPoint::Lab(labs::page(id)?),
                 })
             }
 
             #[cfg(feature = "split")]
             async fn fetch_code(self) -> Result<EntryPoint, SplitLoaderError> {
                 // Boxed, so that this future does not embed the futures of all chunks.
-                let entry_point: labs::ChunkFuture<EntryPoint> = match self {
+                let entry_point: faultline_lab_kit::entry::ChunkFuture<EntryPoint> = match self {
                     $(Chunk::$variant => Box::pin($name()),)*
-                    Chunk::Lab(id) => return labs::fetch(id).await.map(EntryPoint::Lab),
+                    Chunk::Lab(id) => return labs::page(id).expect("routes refer to existing labs")().await.map(EntryPoint::Lab),
                 };
                 entry_point.await
             }
@@ -195,8 +188,9 @@ mod registry {
 mod registry {
     use std::cell::RefCell;
 
+    use faultline_platform::loader;
+
     use super::*;
-    use crate::platform::loader;
 
     thread_local! {
         static LOADED: RefCell<Vec<(Chunk, EntryPoint)>> = const { RefCell::new(Vec::new()) };

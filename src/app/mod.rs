@@ -11,24 +11,26 @@ pub(crate) mod start;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_platform::loader::LoadState;
+use faultline_platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
+use faultline_platform::query::Query;
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_platform::{attachment, browser, embed};
+use faultline_ui::follow_up::follow_up_bar;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::lazy::use_lazy_if;
+use faultline_ui::lazy_view;
+use faultline_ui::theme::ThemePicker;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::route_deps::{RouteDeps, use_prefetch, use_route_deps};
+use crate::pages::metadata;
 use crate::pages::teach::own::{self, OwnPageProps};
 use crate::pages::teach::share;
-use crate::platform::loader::LoadState;
-use crate::platform::navigation::{BaseUrl, Link, Location, NavigationKind, Site, current_location, use_site};
-use crate::platform::query::Query;
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::platform::{attachment, browser, embed};
-use crate::ui::follow_up::follow_up_bar;
-use crate::ui::icon::{self, icon};
-use crate::ui::lazy::{lazy_view, use_lazy_if};
-use crate::ui::theme::ThemePicker;
 
 lazy_view! { static OWN_PAGE: OwnPageProps = own_material::load_own_page(own::render); }
 lazy_view! { static SHARE: (ShareRequest, Callback<()>) = sharing::load_share_dialog(share::render); }
@@ -145,7 +147,7 @@ fn use_router(props: &AppProps, set_sharing: UseStateSetter<SharingState>) -> Si
     use_history(router.clone());
     use_effect_with(state.navigation_id, move |id| counters.shown.set(*id));
     use_effect_with(state.location.route.clone(), |route| {
-        browser::set_title(&route.document_title());
+        browser::set_title(&metadata::document_title(route));
         // `frame.js` reports a missing page to the host of an embed.
         browser::set_root_attribute("data-not-found", matches!(route, Route::NotFound(_)).then_some(""));
     });
@@ -273,7 +275,7 @@ fn header(site: &Site, menu_opened_at: UseStateHandle<Option<u32>>) -> Html {
     html! {
         <header class="site-header">
             <Link to={Route::Home} class="brand">
-                { crate::ui::brand::logo() }
+                { faultline_ui::brand::logo() }
                 <span>{ "Faultline" }</span>
             </Link>
             <nav aria-label="Main">{ for Route::MAIN.map(main_link) }</nav>

@@ -3,15 +3,15 @@
 //! A page requests its text bundles in parallel with its chunk. Once it has been open for a moment, it prefetches the
 //! dependencies of the pages that the user is likely to open next.
 
+use faultline_platform::content::{self, TextBundle};
+use faultline_platform::loader::{LoadState, PendingBundles, PendingExercises, use_fetch};
+use faultline_platform::route::Route;
+use faultline_platform::{browser, embed};
 use gloo::timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::app::chunks::Chunk;
-use crate::content::{self, TextBundle};
-use crate::platform::loader::{LoadState, PendingBundles, PendingExercises, use_fetch};
-use crate::platform::route::Route;
-use crate::platform::{browser, embed};
 
 /// Delay before a page prefetches likely next pages, in milliseconds.
 const PREFETCH_DELAY_MS: u32 = 3_000;

@@ -2,16 +2,15 @@
 
 use std::panic;
 
+use faultline_lab_kit::page_state::address_bar::latest_query;
+use faultline_platform::navigation::{BaseUrl, Location, current_location};
+use faultline_platform::route::Route;
+use faultline_platform::{browser, embed};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::platform::spawn_local;
 
 use crate::app::route_deps::RouteDeps;
 use crate::app::{App, AppProps};
-use crate::lab_kit::page_state::address_bar::latest_query;
-use crate::platform::browser;
-use crate::platform::embed;
-use crate::platform::navigation::{BaseUrl, Location, current_location};
-use crate::platform::route::Route;
 
 /// Mounts the app in `#app`, replacing the prerendered HTML (there is no hydration).
 ///

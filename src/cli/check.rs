@@ -4,8 +4,8 @@ use std::fs::File;
 use std::io::Read;
 
 use clap::{Args, ValueEnum};
-use faultline::platform::history_file::{self, BYTES_MAX, Change, Choices, Dependency, ImportedHistory};
 use faultline_model::consistency::{Assessment, FULL_BUDGET, History, Model, Verdict, assess};
+use faultline_platform::history_file::{self, BYTES_MAX, Change, Choices, Dependency, ImportedHistory};
 
 /// The flags that settle what a file leaves open.
 #[derive(Args, Debug, PartialEq)]

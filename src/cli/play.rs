@@ -4,14 +4,14 @@ use std::fmt::Write;
 use std::rc::Rc;
 use std::time::Duration;
 
-use faultline::platform::query::{self, QUERY_MAX};
-use faultline::platform::route::{CLI_RUN, Route};
 use faultline_model::checks::{Property, one_leader};
 use faultline_model::job;
 use faultline_model::run_file::{RecordedRun, RunFileError};
 use faultline_model::scenario::write_steps;
 use faultline_model::trace::Recording;
 use faultline_model::world::Setup;
+use faultline_platform::query::{self, QUERY_MAX};
+use faultline_platform::route::{CLI_RUN, Route};
 use faultline_quickjs::with_watchdog;
 use faultline_script::challenges::{CHALLENGES, Challenge, Failure, Scenario, by_name};
 use faultline_script::javascript::JsCluster;
@@ -32,7 +32,7 @@ impl Script {
     /// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
     pub fn read(file: &str, challenge: &str) -> Result<Script, String> {
         let bytes = std::fs::read(file).map_err(|error| format!("cannot read {file}: {error}"))?;
-        let source = faultline::platform::decode_file(&bytes);
+        let source = faultline_platform::decode_file(&bytes);
         let source = source.map_err(|_| format!("{file} is not text in UTF-8; save it in that encoding"))?;
         Script::new(source.into_owned(), challenge)
     }

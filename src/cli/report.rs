@@ -1,9 +1,9 @@
 //! `faultline report` and `faultline embed-options`: a lab's results and embed options.
 
-use faultline::content::LABS;
 use faultline::labs::{self};
-use faultline::platform::query::{self, QueryParams};
-use faultline::platform::{attachment, link_repair, permalink};
+use faultline_platform::content::LABS;
+use faultline_platform::query::{self, QueryParams};
+use faultline_platform::{attachment, link_repair, permalink};
 use serde_json::{Value, json};
 
 use super::{solve, why};
@@ -99,8 +99,8 @@ pub(super) fn json_number(value: f64) -> Value {
 
 /// Returns a lab's embed options, as tab-separated lines of kind, name and label.
 pub fn embed_options(lab: &str) -> Result<String, String> {
-    let options = labs::embed_options(lab).ok_or_else(|| unknown_lab(lab))?;
-    Ok(options.to_text().trim_end_matches('\n').to_owned())
+    let descriptor = labs::descriptor(lab).ok_or_else(|| unknown_lab(lab))?;
+    Ok(descriptor.embed_options_text().trim_end_matches('\n').to_owned())
 }
 
 /// Splits `https://…/labs/quorum/?r=1`, or any suffix of it that includes the lab's id, into the id and the query.

@@ -1,8 +1,8 @@
 //! `faultline report solve/<kind>`: an exercise's answer with its working.
 
-use faultline::content::SHEETS;
 use faultline::pages::solve::exercises;
-use faultline::study::solve::{Answer, Exercise, Worksheet};
+use faultline_platform::content::SHEETS;
+use faultline_study::solve::{Answer, Exercise, Worksheet};
 use serde_json::{Value, json};
 
 use super::report::{Options, check_notes, encoded, json_number};

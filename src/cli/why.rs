@@ -1,15 +1,15 @@
 //! The part of a report that `--why` adds.
 
+use faultline::labs;
+use faultline_lab_kit::descriptor::LabDescriptor;
+use faultline_lab_kit::why::{ChangeReport, Explanation, MomentReport};
 use faultline_model::explain::Verdict;
 use faultline_model::history::Value as Stored;
 use faultline_model::tick::Tick;
+use faultline_platform::content::LABS;
 use serde_json::{Value, json};
 
 use super::report::json_number;
-use faultline::content::LABS;
-use faultline::lab_kit::descriptor::LabDescriptor;
-use faultline::lab_kit::why::{ChangeReport, Explanation, MomentReport};
-use faultline::labs;
 
 /// Explains the run of a query.
 ///
@@ -89,7 +89,7 @@ fn change_to_json(change: &ChangeReport) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use faultline::platform::query::encode_query;
+    use faultline_platform::query::encode_query;
 
     use super::*;
 

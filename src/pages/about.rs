@@ -1,10 +1,9 @@
 //! The About page: what this copy is, what it stores, and how to cite it.
 
+use faultline_platform::build_info::BuildInfo;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::route::Route;
 use yew::prelude::*;
-
-use crate::platform::build_info::BuildInfo;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::route::Route;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// As in the licence.

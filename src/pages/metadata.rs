@@ -1,120 +1,82 @@
-//! Page titles and descriptions, used in `<head>`, link texts and link previews.
+//! A page's title and description, for `<head>`, search results and link previews.
 
-use crate::content;
-use crate::platform::route::Route;
-use crate::study::solve::catalogue;
+use faultline_platform::content;
+use faultline_platform::route::Route;
+use faultline_study::solve::catalogue;
 
 /// Returns what follows a lab's title where it could be mistaken for the title of its lesson.
 pub fn lab_suffix(lab: &content::Lab) -> &'static str {
     if content::topic_of_lab(lab.id).is_some_and(|topic| topic.title == lab.title) { " lab" } else { "" }
 }
 
-impl Route {
-    /// Returns the page title without the site name.
-    pub fn title(&self) -> String {
-        match self {
-            Route::Home => "Faultline: a playground for reliable distributed systems".to_owned(),
-            Route::Labs => "Labs".to_owned(),
-            Route::Course => "Course".to_owned(),
-            Route::Solve => "Solve".to_owned(),
-            Route::Sheet(sheet) => sheet.title.to_owned(),
-            Route::Quiz => "Quiz".to_owned(),
-            Route::Topic(topic) => topic.title.to_owned(),
-            Route::Lab(lab) => lab.title.to_owned(),
-            Route::Study => "Today’s cards".to_owned(),
-            Route::Cards => "All cards".to_owned(),
-            Route::TopicCards(topic) => format!("Cards: {}", topic.title),
-            Route::InterviewPrep => "Interview questions".to_owned(),
-            Route::Glossary => "Glossary".to_owned(),
-            Route::Myths => "Common myths".to_owned(),
-            Route::Search => "Search".to_owned(),
-            Route::Progress => "Your progress".to_owned(),
-            Route::Exam => "Exam".to_owned(),
-            Route::Practice => "Problems".to_owned(),
-            Route::CapacityCalculator => "Your own service".to_owned(),
-            Route::Deck => "Your own decks".to_owned(),
-            Route::ProtocolEditor => "Write it yourself".to_owned(),
-            Route::Play => "Open a Rust run".to_owned(),
-            Route::Teachers => "Teach".to_owned(),
-            Route::OwnCourse => "Your course".to_owned(),
-            Route::CardExport => "Export or print cards".to_owned(),
-            Route::ClassResults => "Class results".to_owned(),
-            Route::EmbedBuilder => "Embed a lab or a card".to_owned(),
-            Route::Embedding => "Embedding, step by step".to_owned(),
-            Route::About => "About".to_owned(),
-            Route::Accessibility => "Accessibility".to_owned(),
-            Route::NotFound(_) => "Page not found".to_owned(),
-        }
+/// Returns the text of the `<title>` element.
+pub fn document_title(route: &Route) -> String {
+    match route {
+        Route::Home => route.title(),
+        Route::Lab(lab) => format!("{}{} · Faultline", lab.title, lab_suffix(lab)),
+        Route::Sheet(sheet) => format!("Solve: {} · Faultline", sheet.title),
+        _ => format!("{} · Faultline", route.title()),
     }
+}
 
-    /// Returns the text of the `<title>` element.
-    pub fn document_title(&self) -> String {
-        match self {
-            Route::Home => self.title(),
-            Route::Lab(lab) => format!("{}{} · Faultline", lab.title, lab_suffix(lab)),
-            Route::Sheet(sheet) => format!("Solve: {} · Faultline", sheet.title),
-            _ => format!("{} · Faultline", self.title()),
+/// Returns a one-sentence description for search engines and link previews.
+pub fn description(route: &Route) -> String {
+    match route {
+        Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
+        Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
+        Route::Course => "Every topic in order: play the story, read the lesson, then answer the cards.".to_owned(),
+        Route::Solve => "Enter your own exercise or homework, and get the answer with its working.".to_owned(),
+        Route::Sheet(sheet) => {
+            format!("{} Enter your own exercise, and read the working.", catalogue::kind(sheet.id).question)
         }
-    }
-
-    /// Returns a one-sentence description for search engines and link previews.
-    pub fn description(&self) -> String {
-        match self {
-            Route::Home => "Predict what a distributed system will do, run it, break it, and see why.".to_owned(),
-            Route::Labs => "Small distributed systems to break: quorums, CAP, Raft, sharding and more.".to_owned(),
-            Route::Course => "Every topic in order: play the story, read the lesson, then answer the cards.".to_owned(),
-            Route::Solve => "Enter your own exercise or homework, and get the answer with its working.".to_owned(),
-            Route::Sheet(sheet) => {
-                format!("{} Enter your own exercise, and read the working.", catalogue::kind(sheet.id).question)
-            }
-            Route::Quiz => "Revise the topics you choose with flashcards, problems or an exam. Your settings and backups are here too.".to_owned(),
-            Route::Topic(topic) => content::outline(topic).summary.to_owned(),
-            Route::Lab(lab) => lab.question.to_owned(),
-            Route::Study => {
-                "The cards that are due today, each asked again just before you would forget it.".to_owned()
-            }
-            Route::Cards => "Questions on every topic; many of their answers are proved by a run.".to_owned(),
-            Route::TopicCards(topic) => {
-                format!("Questions on {}: think, then reveal.", topic.title.to_ascii_lowercase())
-            }
-            Route::InterviewPrep => {
-                "The questions that interviewers ask most: predict, watch the run, and say the answer aloud.".to_owned()
-            }
-            Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
-            Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
-            Route::Search => "Find a term, lab, lesson, challenge or card.".to_owned(),
-            Route::Teachers => "Present a lab in a lecture, make your own story, or put a course together.".to_owned(),
-            Route::OwnCourse => {
-                "Choose your topics, add your own stories and decks, and get a link, an exam or a SCORM package.".to_owned()
-            }
-            Route::CardExport => "Export cards to Anki, Moodle or a spreadsheet, or print a worksheet.".to_owned(),
-            Route::ClassResults => "What the students of a class believe, from the reports of an exam.".to_owned(),
-            Route::EmbedBuilder => {
-                "Choose what readers of your page see, look at it, and copy the line that does it.".to_owned()
-            }
-            Route::Embedding => {
-                "How to put a lab into Moodle, Canvas, MkDocs, Jupyter Book, other course sites and slides."
-                    .to_owned()
-            }
-            Route::About => "The version, the licence, privacy and how to cite Faultline.".to_owned(),
-            Route::Accessibility => "How far Faultline meets WCAG 2.2 AA, and how that was checked.".to_owned(),
-            Route::Practice => {
-                "Calculations on availability, quorums and load, with random numbers and the working."
-                    .to_owned()
-            }
-            Route::Exam => {
-                "A timed practice exam or mock test, marked when you hand in. Its link sets the same questions for all.".to_owned()
-            }
-            Route::CapacityCalculator => {
-                "Will your service hold? Size the servers for your SLO, and export Prometheus alert rules.".to_owned()
-            }
-            Route::ProtocolEditor => {
-                "Program a replication protocol in JavaScript, from anti-entropy to Raft, and find the run that breaks it.".to_owned()
-            }
-            Route::Play => "Open the run that your Rust program recorded, and watch it message by message.".to_owned(),
-            Route::Deck => "Your own questions beside ours, from a file that never leaves this browser.".to_owned(),
-            Route::Progress => "How far you are in the course, and which cards you know.".to_owned(),
-            Route::NotFound(_) => "There is no page at this address.".to_owned(),
+        Route::Quiz => {
+            "Revise the topics you choose with flashcards, problems or an exam. Your settings and backups are here too."
+                .to_owned()
         }
+        Route::Topic(topic) => content::outline(topic).summary.to_owned(),
+        Route::Lab(lab) => lab.question.to_owned(),
+        Route::Study => "The cards that are due today, each asked again just before you would forget it.".to_owned(),
+        Route::Cards => "Questions on every topic; many of their answers are proved by a run.".to_owned(),
+        Route::TopicCards(topic) => {
+            format!("Questions on {}: think, then reveal.", topic.title.to_ascii_lowercase())
+        }
+        Route::InterviewPrep => {
+            "The questions that interviewers ask most: predict, watch the run, and say the answer aloud.".to_owned()
+        }
+        Route::Glossary => "The terms of reliable distributed systems, each in a sentence or two.".to_owned(),
+        Route::Myths => "What you may have heard, what is true, and the run that shows it.".to_owned(),
+        Route::Search => "Find a term, lab, lesson, challenge or card.".to_owned(),
+        Route::Teachers => "Present a lab in a lecture, make your own story, or put a course together.".to_owned(),
+        Route::OwnCourse => {
+            "Choose your topics, add your own stories and decks, and get a link, an exam or a SCORM package.".to_owned()
+        }
+        Route::CardExport => "Export cards to Anki, Moodle or a spreadsheet, or print a worksheet.".to_owned(),
+        Route::ClassResults => "What the students of a class believe, from the reports of an exam.".to_owned(),
+        Route::EmbedBuilder => {
+            "Choose what readers of your page see, look at it, and copy the line that does it.".to_owned()
+        }
+        Route::Embedding => {
+            "How to put a lab into Moodle, Canvas, MkDocs, Jupyter Book, other course sites and slides.".to_owned()
+        }
+        Route::About => "The version, the licence, privacy and how to cite Faultline.".to_owned(),
+        Route::Accessibility => "How far Faultline meets WCAG 2.2 AA, and how that was checked.".to_owned(),
+        Route::Practice => {
+            "Calculations on availability, quorums and load, with random numbers and the working.".to_owned()
+        }
+        Route::Exam => {
+            "A timed practice exam or mock test, marked when you hand in. Its link sets the same questions for all."
+                .to_owned()
+        }
+        Route::CapacityCalculator => {
+            "Will your service hold? Size the servers for your SLO, and export Prometheus alert rules.".to_owned()
+        }
+        Route::ProtocolEditor => {
+            "Program a replication protocol in JavaScript, from anti-entropy to Raft, and find the run that breaks it."
+                .to_owned()
+        }
+        Route::Play => "Open the run that your Rust program recorded, and watch it message by message.".to_owned(),
+        Route::Deck => "Your own questions beside ours, from a file that never leaves this browser.".to_owned(),
+        Route::Progress => "How far you are in the course, and which cards you know.".to_owned(),
+        Route::NotFound(_) => "There is no page at this address.".to_owned(),
     }
 }

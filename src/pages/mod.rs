@@ -8,27 +8,24 @@ pub mod common;
 mod course;
 mod home;
 mod labs;
-mod metadata;
+pub mod metadata;
 mod not_found;
-#[cfg(not(lab = "all"))]
-pub mod omitted;
 mod quiz;
 mod search;
 pub mod solve;
 pub mod teach;
 mod write;
 
+use faultline_platform::content::TextBundle;
+use faultline_platform::route::Route;
+use faultline_study::progress::{ProgressProvider, StorageBanner};
+pub use labs::lab::lab_page;
+pub use not_found::not_found;
 use yew::prelude::*;
 
 use self::solve::exercises;
 use self::teach::work_backup::WorkBackupReminder;
-use crate::content::TextBundle;
-use crate::platform::route::Route;
-use crate::study::progress::{ProgressProvider, StorageBanner};
-use crate::ui::storage_warning::{program_warnings, storage_warnings};
-
-pub use labs::lab::lab_page;
-pub use not_found::not_found;
+use crate::pages::common::storage_warning::{program_warnings, storage_warnings};
 
 /// Renders the home page.
 pub fn home_page(route: &Route) -> Option<Html> {

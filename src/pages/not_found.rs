@@ -1,11 +1,10 @@
 //! The 404 page: shows the requested path and links to all topics and labs.
 
+use faultline_platform::content;
+use faultline_platform::navigation::Link;
+use faultline_platform::query::truncate;
+use faultline_platform::route::Route;
 use yew::prelude::*;
-
-use crate::content;
-use crate::platform::navigation::Link;
-use crate::platform::query::truncate;
-use crate::platform::route::Route;
 
 /// Renders the 404 page for `path`.
 pub fn not_found(path: &str) -> Html {

@@ -7,14 +7,16 @@
 //! Consumers need absolute URLs, which a static site only knows if it is built with `--site-url`. Without that, the
 //! image URL is relative, which some consumers accept, and no oEmbed documents are written, since none could be used.
 
+use faultline_lab_kit::descriptor::StaticViewProps;
+use faultline_platform::content::{self, Lab, Topic};
+use faultline_platform::route::Route;
+use faultline_ui::ssr::render;
 use yew::prelude::*;
 
-use crate::content::{self, Lab, Topic};
-use crate::labs::{DESCRIPTORS, StaticViewProps};
+use crate::labs::DESCRIPTORS;
+use crate::pages::metadata;
 use crate::pages::teach::embed_snippet::EmbedConfig;
 use crate::pages::teach::embed_snippet::markup::{escape_html, iframe, oembed_url, title};
-use crate::platform::route::Route;
-use crate::ssg::render::render;
 
 /// The folder of the preview images.
 pub const IMAGE_FOLDER: &str = "pictures/";
@@ -58,7 +60,7 @@ fn open_graph_properties(route: &Route, site: Option<&str>, has_image: bool) -> 
         ("og:site_name", "Faultline".to_owned()),
         ("og:type", "website".to_owned()),
         ("og:title", route.title()),
-        ("og:description", route.description()),
+        ("og:description", metadata::description(route)),
     ];
     if has_image {
         let root = site.unwrap_or("./");
@@ -136,7 +138,7 @@ pub fn image_spec(route: &Route) -> String {
         Route::Home => "A playground for reliable distributed systems".to_owned(),
         route => route.title(),
     };
-    format!("{title}\n{}\n{class}\n{image}", route.description())
+    format!("{title}\n{}\n{class}\n{image}", metadata::description(route))
 }
 
 /// Returns the lab shown in a page's preview: the page's own, or its topic's first.
@@ -163,8 +165,9 @@ fn DefaultView(props: &DefaultViewProps) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use expect_test::expect;
+
+    use super::*;
 
     const SITE: &str = "https://example.org/faultline/";
 

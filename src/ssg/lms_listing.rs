@@ -7,15 +7,15 @@
 
 use std::collections::BTreeSet;
 
+use faultline_lab_kit::real_system::catalogue::EXHIBITS;
+use faultline_lab_kit::sections::history_link::HISTORY_LAB;
+use faultline_platform::content::{self, CardKind, TextBundle, Topic};
+use faultline_platform::course_path;
+use faultline_platform::route::Route;
 use faultline_script::challenges::{CHALLENGES, Challenge};
 use serde::Serialize;
 
 use crate::app::chunks::Chunk;
-use crate::content::{self, CardKind, TextBundle, Topic};
-use crate::lab_kit::real_system::catalogue::EXHIBITS;
-use crate::lab_kit::sections::history_link::HISTORY_LAB;
-use crate::platform::course_path;
-use crate::platform::route::Route;
 
 /// The labs that offer "Open this run as a history".
 const LABS_WITH_HISTORIES: [&str; 6] = ["cap", "families", "multi_leader", "quorum", "raft", "single_leader"];

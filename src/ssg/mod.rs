@@ -9,7 +9,6 @@
 
 pub mod link_previews;
 pub mod lms_listing;
-mod render;
 mod thumbnails;
 
 use std::collections::BTreeSet;
@@ -17,20 +16,21 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use faultline_model::prng::Fnv1a;
+use faultline_platform::build_info::BuildInfo;
+use faultline_platform::content::{self, Block, LABS, TextBundle, exercises_file};
+use faultline_platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};
+use faultline_platform::navigation::{BaseUrl, Location};
+use faultline_platform::route::Route;
 use faultline_static_server::CSP_META;
+use faultline_ui::ssr::render;
 use html_escape::encode_double_quoted_attribute as escape;
 
-pub use self::render::render;
 use crate::app::chunks::Chunk;
 use crate::app::route_deps::text_bundles;
 use crate::app::{App, AppProps};
-use crate::content::{self, Block, LABS, TextBundle, exercises_file};
-use crate::labs::EMBED_OPTIONS;
+use crate::labs::DESCRIPTORS;
+use crate::pages::metadata;
 use crate::pages::teach::embed_snippet::markup::oembed_url;
-use crate::platform::build_info::BuildInfo;
-use crate::platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};
-use crate::platform::navigation::{BaseUrl, Location};
-use crate::platform::route::Route;
 
 /// The template's placeholder for the content folder.
 const CONTENT_PLACEHOLDER: &str = "./words/";
@@ -66,7 +66,7 @@ impl ContentFiles {
 
     fn new(mut files: Vec<(String, Vec<u8>)>, stylesheets: Stylesheets) -> ContentFiles {
         files.extend(
-            EMBED_OPTIONS.iter().map(|options| (format!("lab-{}.txt", options.lab), options.to_text().into_bytes())),
+            DESCRIPTORS.iter().map(|it| (format!("lab-{}.txt", it.lab.id), it.embed_options_text().into_bytes())),
         );
         files.extend(stylesheets);
         let mut hash = Fnv1a::default();
@@ -105,7 +105,7 @@ fn stylesheets_of(route: &Route) -> Vec<&str> {
 }
 
 /// Makes labs render without their lazily loaded views.
-pub use crate::ui::lazy::omit_lazy_views;
+pub use faultline_ui::lazy::omit_lazy_views;
 
 /// The prerenderer's inputs and outputs.
 #[derive(Debug, PartialEq, clap::Parser)]
@@ -297,8 +297,8 @@ impl Template {
         let root = base_path.map_or(BaseUrl::Relative(relative), |base| BaseUrl::Absolute(base.to_owned()));
         let location = Location { route: route.clone(), query: String::new() };
         let body = render::<App>(AppProps { root, location });
-        let title = route.document_title();
-        let description = route.description();
+        let title = metadata::document_title(route);
+        let description = metadata::description(route);
         self.fill(&escape(&title), &escape(&description), &self.preloads(route), base_path.unwrap_or(relative))
             .replace("<div id=\"app\"></div>", &format!("<div id=\"app\">{body}</div>"))
     }

@@ -1,11 +1,11 @@
 //! Prerenders each lab's thumbnail, so that the gallery needs no lab's code.
 
+use faultline_platform::content::{LABS, Lab};
+use faultline_platform::loader::thumbnail_file;
+use faultline_ui::ssr::render;
 use yew::prelude::*;
 
-use super::render;
-use crate::content::{LABS, Lab};
 use crate::pages::common::thumbnail;
-use crate::platform::loader::thumbnail_file;
 
 /// Returns each thumbnail's file name and SVG markup.
 pub fn files() -> impl Iterator<Item = (String, Vec<u8>)> {
@@ -24,9 +24,10 @@ fn Picture(props: &PictureProps) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::query::encode_query;
+
     use super::*;
     use crate::labs::DESCRIPTORS;
-    use crate::platform::query::encode_query;
 
     #[test]
     fn every_thumbnail_is_an_svg_of_a_valid_run() {

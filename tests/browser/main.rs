@@ -12,14 +12,16 @@ mod links;
 mod parity;
 
 use faultline::app::{App, AppProps};
-use faultline::content::{self, LabExercises, TextBundle, exercises_file, register_exercises};
 use faultline::labs::DESCRIPTORS;
-use faultline::platform::jobs;
-use faultline::platform::navigation::{BaseUrl, Location};
-use faultline::platform::route::Route;
 use faultline_model::job::Job;
-use fingerprints::{EVALUATIONS, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
-use fingerprints::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
+use faultline_platform::content::{self, LabExercises, TextBundle, exercises_file, register_exercises};
+use faultline_platform::jobs;
+use faultline_platform::navigation::{BaseUrl, Location};
+use faultline_platform::route::Route;
+use fingerprints::{
+    EVALUATIONS, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, down_bits, fingerprint, over_time_fingerprint,
+    placed_fingerprint, plan_fingerprint, run_fingerprint,
+};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};

@@ -7,7 +7,8 @@
 //! `UPDATE_EXPECT=1 cargo test --test native` appends links to the file and changes none. The native tests replay every
 //! link.
 
-use faultline::labs::{self, LabDescriptor};
+use faultline::labs;
+use faultline_lab_kit::descriptor::LabDescriptor;
 
 const TEXT: &str = include_str!("v4.txt");
 

@@ -1,19 +1,20 @@
 //! Checks every card that has a run: its picture can be drawn and played, and a picture that is drawn before the answer
 //! shows the question's situation and not its outcome.
 
-use faultline::content::{self, Card, Evidence, TextBundle, plain};
-use faultline::lab_kit::clip::{RunClip, pause_time};
-use faultline::labs::{self, StaticViewProps};
-use faultline::platform::query::{self, QueryParams};
-use faultline::ssg::render;
-use faultline::study::practice::NumericQuestion;
-use faultline::ui::viewport::Viewport;
+use faultline::labs;
+use faultline_lab_kit::clip::{RunClip, pause_time};
+use faultline_lab_kit::descriptor::StaticViewProps;
+use faultline_lab_tests::content::catalog;
+use faultline_lab_tests::page::draw;
 use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
+use faultline_platform::content::{self, Card, Evidence, TextBundle, plain};
+use faultline_platform::query::{self, QueryParams};
+use faultline_study::practice::NumericQuestion;
+use faultline_ui::viewport::Viewport;
 use yew::prelude::*;
 
-use crate::evidence::catalog;
-use crate::markup::{self, Element};
+use crate::markup::Element;
 
 /// A card's prompt and run, with a numeric card's values filled in.
 struct Case {
@@ -32,20 +33,6 @@ fn cases() -> impl Iterator<Item = Case> {
 
 fn request(scenario: &str) -> StaticViewProps {
     StaticViewProps { query: query::encode_query(scenario), viewport: Viewport::default() }
-}
-
-#[derive(Properties, PartialEq)]
-struct FrameProps {
-    draw: Callback<(), Html>,
-}
-
-#[component]
-fn Frame(props: &FrameProps) -> Html {
-    props.draw.emit(())
-}
-
-pub fn draw(view: impl Fn() -> Html + 'static) -> Vec<Element> {
-    markup::parse(&render::<Frame>(FrameProps { draw: Callback::from(move |()| view()) })).expect("well-formed markup")
 }
 
 fn frame(clip: &RunClip, at: Tick) -> Vec<Element> {

@@ -1,7 +1,6 @@
 //! "Open this run as a history" shows users the verdicts of two linearizability checkers, so they must agree.
 
-use faultline::lab_kit::sections::history_link::history_query;
-use faultline::platform::query::QueryParams;
+use faultline_lab_kit::sections::history_link::history_query;
 use faultline_model::checks::{Finding, Property, check_with_awaited};
 use faultline_model::consistency::{FULL_BUDGET, History, Model, assess};
 use faultline_model::prng::Fnv1a;
@@ -9,6 +8,7 @@ use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::scenario::parse_steps;
 use faultline_model::tick::Tick;
 use faultline_model::world::{Setup, run};
+use faultline_platform::query::QueryParams;
 
 #[test]
 fn the_simulator_and_the_history_checker_agree_on_random_runs() {

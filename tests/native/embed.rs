@@ -2,13 +2,11 @@
 
 use std::fs;
 
-use faultline::content;
 use faultline::labs::{self, DESCRIPTORS, EMBED_OPTIONS};
-use faultline::platform::embed;
-use faultline::platform::query::{QUERY_MAX, encode_query};
+use faultline_platform::query::{QUERY_MAX, encode_query};
+use faultline_platform::{content, embed};
 
-use crate::project;
-use crate::reports;
+use crate::{project, reports};
 
 fn read(path: &str) -> String {
     fs::read_to_string(project::root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
@@ -30,7 +28,7 @@ fn frame_js_and_the_app_use_the_same_embed_options() {
     let frame = script("frame.js");
     assert_eq!(string_array(&frame, "OURS"), embed::KEYS);
     assert!(frame.replace('_', "").contains(&format!("const QUERYMAX = {QUERY_MAX};")));
-    let share = read("src/lab_kit/frame/share.rs");
+    let share = read("crates/lab-kit/src/frame/share.rs");
     assert!(frame.contains("button(\"report\")") && share.contains("for_script(\"report\""));
 }
 
@@ -75,7 +73,7 @@ fn the_readme_example_shows_a_stale_read() {
 #[test]
 fn embed_option_files_have_three_fields_per_line() {
     for options in EMBED_OPTIONS {
-        let text = options.to_text();
+        let text = labs::descriptor(options.lab).expect("a lab").embed_options_text();
         let count = |kind: &str| text.lines().filter(|line| line.split('\t').next() == Some(kind)).count();
         let expected =
             [options.lockable.len(), options.hideable.len(), content::exercises(options.lab).predictions().count()];

@@ -2,7 +2,8 @@
 //!
 //! `tests/e2e/specs/every-lab.spec.js` checks that each option has an element on the rendered page.
 
-use faultline::labs::{EMBED_OPTIONS, EmbedOption};
+use faultline::labs::EMBED_OPTIONS;
+use faultline_lab_kit::settings::setting::EmbedOption;
 
 #[test]
 fn option_names_are_url_safe_and_labels_are_unique() {

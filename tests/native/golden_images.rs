@@ -6,17 +6,16 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline::content;
-use faultline::labs::{DESCRIPTORS, LabDescriptor, StaticViewProps};
-use faultline::platform::query;
-use faultline::ssg::render;
-use faultline::ui::viewport::Viewport;
+use faultline::labs::DESCRIPTORS;
+use faultline_lab_kit::descriptor::{LabDescriptor, StaticViewProps};
 use faultline_model::prng::{self, Fnv1a};
+use faultline_platform::{content, query};
+use faultline_ui::ssr::render;
+use faultline_ui::viewport::Viewport;
 use yew::prelude::*;
 
 use crate::links::good_links;
-use crate::markup;
-use crate::project;
+use crate::{markup, project};
 
 const FOLDER: &str = "tests/native/pictures/";
 /// The suffixes of a lab's two golden files: its default image, and the hashes of its presets.
@@ -98,7 +97,7 @@ fn write_review_page(images: &str) -> PathBuf {
         format!("<link rel=\"stylesheet\" href=\"file://{}\">\n", file.display())
     };
     let shared = ["site", "chunks/pages"].map(|name| format!("static/css/{name}.css"));
-    let of_labs = faultline::content::LABS.iter().map(|lab| format!("src/labs/{}/style.css", lab.id));
+    let of_labs = faultline_platform::content::LABS.iter().map(|lab| format!("labs/{}/style.css", lab.id));
     let stylesheets: String = shared.into_iter().chain(of_labs).map(link_tag).collect();
     let page =
         format!("<!doctype html>\n<meta charset=\"utf-8\">\n<title>Changed images</title>\n{stylesheets}{images}");
@@ -111,7 +110,7 @@ fn every_golden_file_belongs_to_a_lab() {
     let names = |descriptor: &LabDescriptor| {
         [SVG_SUFFIX, HASHES_SUFFIX].map(|suffix| format!("{FOLDER}{}{suffix}", descriptor.lab.id))
     };
-    let expected: Vec<String> = DESCRIPTORS.iter().flat_map(names).collect();
+    let expected: Vec<String> = DESCRIPTORS.iter().copied().flat_map(names).collect();
     let files = project::files().into_iter().map(|file| file.path);
     let orphans: Vec<String> = files.filter(|path| path.starts_with(FOLDER) && !expected.contains(path)).collect();
     assert!(orphans.is_empty(), "remove {orphans:?}: no lab has these names any more");

@@ -1,8 +1,8 @@
 //! Plays blind strategies on the multiple-choice cards. None may beat chance by more than ten points.
 //! Also checks that no prediction's correct choice gives its own reason.
 
-use faultline::content::{self, TextBundle};
-use faultline::study::question::{Question, QuestionKind};
+use faultline_platform::content::{self, TextBundle};
+use faultline_study::question::{Question, QuestionKind};
 
 const MARGIN: f64 = 0.10;
 const N_SEEDS: u64 = 20;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use faultline::content;
-use faultline::labs::{DESCRIPTORS, LabDescriptor};
-use faultline::platform::query;
+use faultline::labs::DESCRIPTORS;
+use faultline_lab_kit::descriptor::LabDescriptor;
+use faultline_platform::{content, query};
 use proptest::prelude::*;
 use proptest::sample::Index;
 

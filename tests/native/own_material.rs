@@ -1,14 +1,14 @@
 //! A lecturer's stories and courses: the released files, links and drafts still open, and replay the same runs.
 
 use faultline::labs;
-use faultline::platform::query::encode_query;
-use faultline::study::own::course::{Course, Item};
-use faultline::study::own::draft_tab::Document;
-use faultline::study::own::drafts::Kind;
-use faultline::study::own::joined::Joined;
-use faultline::study::own::pack::{LINK_MAX, Source, pack, unpack};
-use faultline::study::own::sent_deck;
-use faultline::study::own::story_file::{Story, check, compile, finished};
+use faultline_platform::query::encode_query;
+use faultline_study::own::course::{Course, Item};
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::Kind;
+use faultline_study::own::joined::Joined;
+use faultline_study::own::pack::{LINK_MAX, Source, pack, unpack};
+use faultline_study::own::sent_deck;
+use faultline_study::own::story_file::{Story, check, compile, finished};
 
 use crate::reports;
 

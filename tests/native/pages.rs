@@ -9,11 +9,12 @@ use std::sync::LazyLock;
 
 use clap::Parser;
 use faultline::app::{App, AppProps};
-use faultline::content::TextBundle;
 use faultline::labs;
-use faultline::platform::navigation::{BaseUrl, Location};
-use faultline::platform::route::Route;
-use faultline::ssg::{Options, render};
+use faultline::ssg::Options;
+use faultline_platform::content::TextBundle;
+use faultline_platform::navigation::{BaseUrl, Location};
+use faultline_platform::route::Route;
+use faultline_ui::ssr::render;
 
 use crate::markup::{self, Element};
 use crate::project::{self, TemporaryFolder};

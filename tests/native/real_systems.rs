@@ -5,13 +5,13 @@
 
 use std::fs;
 
-use faultline::lab_kit::real_system::catalogue::{EXHIBITS, Scenario};
-use faultline::lab_kit::real_system::named_configs::{
+use faultline::labs;
+use faultline_lab_kit::real_system::catalogue::{EXHIBITS, Scenario};
+use faultline_lab_kit::real_system::named_configs::{
     BASIC_RAFT, ETCD, NamedConfig, POSTGRES, RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, TEXTBOOK_SINGLE_LEADER, VALKEY,
 };
-use faultline::lab_kit::real_system::recording::{RealEvent, RealOperation, RealOutcome, RealRun};
-use faultline::labs;
-use faultline::platform::query::encode_query;
+use faultline_lab_kit::real_system::recording::{RealEvent, RealOperation, RealOutcome, RealRun};
+use faultline_platform::query::encode_query;
 
 use crate::project;
 

@@ -1,6 +1,6 @@
 //! Every syllabus entry is covered by a card, and released cards keep their ids.
 
-use faultline::content;
+use faultline_platform::content;
 
 use crate::project;
 

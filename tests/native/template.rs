@@ -1,7 +1,7 @@
 //! How the prerenderer fills in the HTML template.
 
-use faultline::platform::route::Route;
 use faultline::ssg::Template;
+use faultline_platform::route::Route;
 
 const TEMPLATE: &str = "<html data-root=\"./\"><title>Faultline</title><meta content=\"%DESCRIPTION%\">\
                         <link href=\"./a.css\"><!-- preloads --></head><div id=\"app\"></div>";

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline::content::{Block, Inline, Target, plain};
 use faultline_content::parse_blocks;
+use faultline_platform::content::{Block, Inline, Target, plain};
 
 use crate::project::{self, File};
 

@@ -1,13 +1,13 @@
 //! What lecturers and students type is read as they mean it, or gets a message that names the doubt.
 
-use faultline::content::{self, Answer, Exercise};
-use faultline::lab_kit::guide::choices::choice_order;
 use faultline::labs;
-use faultline::platform::query::encode_query;
-use faultline::study::cross_reference::CrossReference;
-use faultline::study::own::draft_tab::Document;
-use faultline::study::own::story_file::{Story, check, compile};
-use faultline::study::practice::answer::authored::is_correct;
+use faultline_lab_kit::guide::choices::choice_order;
+use faultline_platform::content::{self, Answer, Exercise};
+use faultline_platform::query::encode_query;
+use faultline_study::cross_reference::CrossReference;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::story_file::{Story, check, compile};
+use faultline_study::practice::answer::authored::is_correct;
 
 use crate::reports;
 

@@ -9,9 +9,9 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use faultline::content;
-use faultline::labs::{DESCRIPTORS, LabDescriptor, Report};
-use faultline::platform::query;
+use faultline::labs::DESCRIPTORS;
+use faultline_lab_kit::descriptor::{LabDescriptor, Report};
+use faultline_platform::{content, query};
 
 /// Returns the expected contents of `reports.txt`. `report` runs one query.
 pub fn reports(report: fn(&LabDescriptor, &str) -> Report) -> String {

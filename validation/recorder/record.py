@@ -5,7 +5,7 @@ root, PostgreSQL runs as user 65534, who must be able to read its programs. xtas
 `conda` to fetch servers that are not installed.
 
 To add a scenario, write a function in its system's module, record it, and give its query in
-tests/native/real_systems.rs. To show it in a lab, put the query in src/lab_kit/real_system/catalogue.rs instead.
+tests/native/real_systems.rs. To show it in a lab, put the query in crates/lab-kit/src/real_system/catalogue.rs instead.
 """
 
 import argparse

@@ -162,7 +162,7 @@ pub fn build_site(options: &Options, work: &WorkDir) -> Result<()> {
     setup::prepare_build(options.mode)?;
     content::compile(work)?;
     let tools = native_tools::compile_in_background(options.mode, native_tools::for_mode(options.mode));
-    wasm::build(work, options.mode, None)?;
+    wasm::build(work, options.mode)?;
     tools.wait()?;
     assemble(options, work)
 }

@@ -1,4 +1,4 @@
-//! Writes what the About page says about a build into the root element, from which `src/platform/build_info.rs` reads it.
+//! Writes what the About page says about a build into the root element, from which `crates/platform/src/build_info.rs` reads it.
 
 use crate::shell;
 use anyhow::{Result, ensure};

@@ -106,9 +106,11 @@ mod tests {
     /// Only a split build compiles the names of the chunks.
     #[test]
     fn every_lazy_view_is_in_a_chunk_with_an_owner() {
-        let folder = crate::root().join("src");
-        let paths = files::list(&folder).unwrap().into_iter().filter(|path| path.ends_with(".rs"));
-        let source: String = paths.map(|path| files::read_to_string(&folder.join(path)).unwrap()).collect();
+        let mut source = String::new();
+        for folder in ["src", "crates", "labs"].map(|name| crate::root().join(name)) {
+            let paths = files::list(&folder).unwrap().into_iter().filter(|path| path.ends_with(".rs"));
+            source.extend(paths.map(|path| files::read_to_string(&folder.join(path)).unwrap()));
+        }
         let chunks = lazy_chunks(&source);
         assert!(["sharing", "raft_rest", "store_rest"].iter().all(|chunk| chunks.contains(chunk)), "{chunks:?}");
         check_owners(&chunks).unwrap();

@@ -19,8 +19,6 @@ xflags::xflags! {
         cmd serve {
             /// Port to listen on (default: 8080)
             repeated --port port: String
-            /// Compile only this lab, such as quorum, which makes rebuilds quicker
-            repeated --lab lab: String
         }
         /// Write the static site to dist/
         cmd build {
@@ -126,7 +124,7 @@ const SEE_HELP: &str = "see `cargo xtask help`";
 /// A parsed command line.
 #[derive(Debug, PartialEq)]
 pub enum Command {
-    Serve { port: u16, lab: Option<String> },
+    Serve { port: u16 },
     Build(build::Options),
     Test(test::Options),
     Screenshots(screenshots::Options),
@@ -146,10 +144,7 @@ pub fn parse(arguments: &[String]) -> Result<Command> {
     let Some(subcommand) = parse_flags(own)? else { return Ok(Command::Help) };
 
     Ok(match subcommand {
-        XtaskCmd::Serve(flags) => Command::Serve {
-            port: last(&flags.port, parse_port)?.unwrap_or(DEFAULT_PORT),
-            lab: last(&flags.lab, parse_lab)?,
-        },
+        XtaskCmd::Serve(flags) => Command::Serve { port: last(&flags.port, parse_port)?.unwrap_or(DEFAULT_PORT) },
         XtaskCmd::Build(flags) => Command::Build(build_options(&flags, own)?),
         XtaskCmd::Test(flags) => Command::Test(test_options(&flags, forwarded)?),
         XtaskCmd::Screenshots(flags) => Command::Screenshots(screenshots::Options {
@@ -304,8 +299,8 @@ mod tests {
     fn parses_commands_and_options() {
         check("", Ok(Command::Help));
         check("test --help", Ok(Command::Help));
-        check("serve", Ok(Command::Serve { port: 8080, lab: None }));
-        check("serve --port 9000", Ok(Command::Serve { port: 9000, lab: None }));
+        check("serve", Ok(Command::Serve { port: 8080 }));
+        check("serve --port 9000", Ok(Command::Serve { port: 9000 }));
         let (release, dev) = (|| build::Options::new(Mode::Release), || build::Options::new(Mode::Development));
         check(
             "build --dev --base-path /a/b/",
@@ -343,11 +338,10 @@ mod tests {
         use test::Group::{Native, Smoke};
         let lab = || Some("raft".to_owned());
         let test = |groups| Ok(Command::Test(test::Options { groups, lab: lab(), ..test::Options::default() }));
-        check("serve --lab raft", Ok(Command::Serve { port: 8080, lab: lab() }));
         check("test --lab raft", test(vec![Native, Smoke]));
         check("test native --lab raft", test(vec![Native]));
         check("test full --lab raft", Err("only with the groups `native` and `smoke`"));
-        check("serve --lab rfat", Err("unknown lab `rfat`"));
+        check("test --lab rfat", Err("unknown lab `rfat`"));
         check("test --lab", Err("such as `quorum`"));
     }
 

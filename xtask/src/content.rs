@@ -5,7 +5,7 @@ use anyhow::Result;
 use std::path::PathBuf;
 
 /// The generated Rust file with the part of the content that is compiled into the app.
-pub const INDEX: &str = "src/content/index.rs";
+pub const INDEX: &str = "crates/platform/src/content/index.rs";
 /// The directory of the text bundles, in the development site and in the compiler's output.
 pub const TEXT_DIR: &str = "words";
 

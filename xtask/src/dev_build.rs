@@ -1,7 +1,7 @@
 //! Builds the development server's site, with only what is needed to view pages.
 //!
 //! ```text
-//! src/     ─cargo▶ unsplit wasm bundle ────────┐
+//! Rust     ─cargo▶ unsplit wasm bundle ────────┐
 //! content/ ─faultline-content▶ content bundles ┼─▶ target/site/dev, with one app shell for all routes
 //! static/  ────────────────────────────────────┘
 //! ```
@@ -37,28 +37,27 @@ const STEPS: [(&str, &str, &str); 4] = [
 /// The development site, and the state needed to rebuild it incrementally.
 pub struct DevSite {
     pub dir: PathBuf,
-    /// The only lab to compile, if any.
-    lab: Option<String>,
     work: WorkDir,
     /// The content index that the current wasm bundle was compiled with, or `None` if there is no valid bundle.
     compiled_index: Option<Vec<u8>>,
     built_once: bool,
 }
 
-impl DevSite {
-    /// Creates the site's state without building anything.
-    pub fn new(lab: Option<String>) -> DevSite {
+impl Default for DevSite {
+    fn default() -> DevSite {
         let dir = crate::root().join(build::WORK_DIR).join("dev");
-        DevSite { dir, lab, work: WorkDir::new("serve"), compiled_index: None, built_once: false }
+        DevSite { dir, work: WorkDir::new("serve"), compiled_index: None, built_once: false }
     }
+}
 
+impl DevSite {
     /// Builds the site. The wasm is recompiled only if `code_changed` is set or the content index has changed.
     pub fn build(&mut self, code_changed: bool) -> Result<()> {
         self.step(0, || setup::prepare_build(Mode::Development))?;
         let content = self.step(1, || content::compile(&self.work))?;
         if code_changed || self.compiled_index.as_ref() != Some(&content.index) {
             self.compiled_index = None;
-            self.step(2, || wasm::build(&self.work, Mode::Development, self.lab.as_deref()))?;
+            self.step(2, || wasm::build(&self.work, Mode::Development))?;
             self.compiled_index = Some(content.index);
         }
         self.step(3, || self.assemble(&content.text_dir))?;

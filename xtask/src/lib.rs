@@ -67,7 +67,7 @@ pub fn main() -> ExitCode {
 
 fn run(command: Command) -> anyhow::Result<()> {
     match command {
-        Command::Serve { port, lab } => serve::run(port, lab),
+        Command::Serve { port } => serve::run(port),
         Command::Build(options) => build::run(&options),
         Command::Test(options) => test::run(&options),
         Command::Screenshots(options) => screenshots::run(&options),

@@ -60,11 +60,10 @@ impl LiveReload {
     }
 }
 
-/// Builds and serves the site, or only one `lab`, until the process is stopped.
-pub fn run(port: u16, lab: Option<String>) -> Result<()> {
+/// Builds and serves the site until the process is stopped.
+pub fn run(port: u16) -> Result<()> {
     let (listener, _) = faultline_static_server::listen(port, COMMAND).map_err(Error::msg)?;
-    let path = lab.as_ref().map_or(String::new(), |lab| format!("labs/{lab}/"));
-    let mut site = DevSite::new(lab);
+    let mut site = DevSite::default();
     let reload = Arc::new(LiveReload::default());
     // Starting the ids at the current time lets a page from an earlier server process notice the restart.
     let first_id = SystemTime::UNIX_EPOCH.elapsed().map_or(0, |time| time.as_secs());
@@ -75,7 +74,7 @@ pub fn run(port: u16, lab: Option<String>) -> Result<()> {
     thread::spawn(move || {
         faultline_static_server::serve(&listener, move |request| handle(request, &dir, &shared_reload));
     });
-    println!("Serving http://127.0.0.1:{port}/{path} once the first build finishes (press Ctrl-C to stop)");
+    println!("Serving http://127.0.0.1:{port}/ once the first build finishes (press Ctrl-C to stop)");
     rebuild(&mut site, &reload, true);
     loop {
         let latest = snapshot.wait_for_change();

@@ -1,4 +1,4 @@
-//! Gathers the style sheets: the shared ones in `static/css/`, and each lab's `src/labs/<lab>/style.css`.
+//! Gathers the style sheets: the shared ones in `static/css/`, and each lab's `labs/<lab>/style.css`.
 
 use crate::files;
 use anyhow::{Result, ensure};
@@ -17,15 +17,15 @@ const BASE_SHEET: &str = "pages.css";
 pub fn gather(root: &Path, out_dir: &Path) -> Result<()> {
     files::recreate_dir(out_dir)?;
     files::copy_dir(&root.join(DIR), out_dir)?;
-    let labs_dir = root.join("src/labs");
+    let labs_dir = root.join("labs");
     let chunks_dir = out_dir.join(CHUNKS_DIR);
     let paths = files::list(&labs_dir)?;
-    for lab in paths.iter().filter_map(|path| path.strip_suffix("/mod.rs")).filter(|dir| !dir.contains('/')) {
+    for lab in paths.iter().filter_map(|path| path.strip_suffix("/Cargo.toml")).filter(|dir| !dir.contains('/')) {
         let source = labs_dir.join(lab).join("style.css");
         let target = chunks_dir.join(format!("{lab}.css"));
         ensure!(!target.exists(), "{DIR}/{CHUNKS_DIR}/{lab}.css has the name of a lab; rename one of them");
         let sheet = if source.exists() { files::read_to_string(&source)? } else { String::new() };
-        files::write(&target, sheet.replace(&format!("../../../{DIR}/"), "../"))?;
+        files::write(&target, sheet.replace(&format!("../../{DIR}/"), "../"))?;
     }
     let mut names = Vec::from_iter(files::list(&chunks_dir)?);
     names.sort_by_key(|name| name != BASE_SHEET);
@@ -42,11 +42,10 @@ mod tests {
     fn a_lab_needs_only_its_own_folder() {
         let root = TempDir::new(&[
             ("static/css/chunks/pages.css", ""),
-            ("src/labs/mod.rs", ""),
-            ("src/labs/new/mod.rs", ""),
-            ("src/labs/new/part/mod.rs", ""),
-            ("src/labs/new/style.css", "@import \"../../../static/css/stage.css\";"),
-            ("src/labs/plain/mod.rs", ""),
+            ("labs/new/Cargo.toml", ""),
+            ("labs/new/src/lib.rs", ""),
+            ("labs/new/style.css", "@import \"../../static/css/stage.css\";"),
+            ("labs/plain/Cargo.toml", ""),
         ]);
         let out_dir = root.0.join("out");
         gather(&root.0, &out_dir).unwrap();
@@ -55,7 +54,7 @@ mod tests {
         let imports = ["pages", "new", "plain"].map(|name| format!("@import \"./chunks/{name}.css\";\n"));
         assert_eq!(read(COMBINED_SHEET), imports.concat());
 
-        files::write(&root.0.join("src/labs/pages/mod.rs"), "").unwrap();
+        files::write(&root.0.join("labs/pages/Cargo.toml"), "").unwrap();
         assert!(gather(&root.0, &out_dir).unwrap_err().to_string().contains("has the name of a lab"));
     }
 }

@@ -50,16 +50,14 @@ const JOBS_MODULE: &str = "jobs.bin";
 const DEV_PROFILE: &str = "wasm-dev";
 const RELEASE_PROFILE: &str = "wasm-release";
 
-/// Clears the work directory's sources and builds the bundle there. With a `lab`, it has no other lab or page.
-pub fn build(work: &WorkDir, mode: Mode, lab: Option<&str>) -> Result<()> {
+/// Clears the work directory's sources and builds the bundle there.
+pub fn build(work: &WorkDir, mode: Mode) -> Result<()> {
     let dev = mode.is_dev();
     let split = mode.is_split();
     shell::progress(format!("Compiling the wasm bundle ({})", if dev { "development" } else { "release" }));
     // Separate cargo invocations would resolve different features and compile the model several times.
     let mut args = vec!["--package", SCRIPT_WORKER_PACKAGE, "--package", JOBS_WORKER_PACKAGE, "--no-default-features"];
     args.extend(split.then_some("--features=faultline/split"));
-    let lab_setting = lab.map(|lab| format!("env.FAULTLINE_LAB={lab:?}"));
-    args.extend(lab_setting.iter().flat_map(|setting| ["--features=faultline/one-lab", "--config", setting]));
     let app = compile("faultline", &crate::root(), dev, &args)?;
 
     shell::progress(if split { "Splitting the bundle and running wasm-bindgen" } else { "Running wasm-bindgen" });

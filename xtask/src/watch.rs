@@ -12,7 +12,7 @@ use std::{
 };
 
 /// Paths whose changes require the wasm to be recompiled.
-const CODE_PATHS: &[&str] = &["src", "crates", "build", "Cargo.toml", "Cargo.lock", "static/editor"];
+const CODE_PATHS: &[&str] = &["src", "crates", "labs", "build", "Cargo.toml", "Cargo.lock", "static/editor"];
 /// Other watched paths. A change to `content/` may still alter the compiled index, which the build detects itself.
 const ASSET_PATHS: &[&str] = &["content", "static", "index.html"];
 const POLL_INTERVAL: Duration = Duration::from_millis(300);

@@ -46,7 +46,7 @@ pub fn generate_index(content: &Content) -> String {
     table("LISTED_CHALLENGES", "&[&str]", list(&exercises, listed_ids));
     table("STORY_LENGTHS", "u8", list(&exercises, |lab| lab.story.len().to_string()));
     table("PAPER_TASKS", "PaperTask", list(&content.paper_tasks, paper_task));
-    out + &lab_rows(&content.labs) + &lab_macros(&content.labs)
+    out + &lab_rows(&content.labs) + &lab_macro(&content.labs)
 }
 
 fn n_problems(entry: &TopicContent) -> usize {
@@ -68,19 +68,12 @@ fn lab_rows(labs: &[Lab]) -> String {
     format!("pub mod rows {{\nuse super::Lab;\n{rows}}}\n")
 }
 
-/// Generates `with_labs!`, which passes the ids of the compiled labs to another macro: all of them, or the one that the
-/// build script has selected. An entry in `labs.toml` therefore does not compile without its lab's code.
-fn lab_macros(labs: &[Lab]) -> String {
-    // Each lab's module, its constant and the chunk of its static view: a declarative macro cannot derive these names.
-    let names = |id: &&str| format!("{id} {} {id}_static", id.to_uppercase());
-    let definition = |selection: &str, ids: &[&str]| {
-        let arguments = ids.iter().map(names).collect::<Vec<_>>().join(", ");
-        let rule = format!("($then:ident) => {{ $then! {{ {arguments} }} }};");
-        format!("#[cfg(lab = {selection:?})] #[macro_export] macro_rules! with_labs {{ {rule} }}\n")
-    };
-    let ids: Vec<&str> = labs.iter().map(|lab| lab.id.get_ref().as_str()).collect();
-    let single_labs: String = ids.iter().map(|id| definition(id, &[id])).collect();
-    definition("all", &ids) + &single_labs
+/// Generates `with_labs!`, which passes the names of the labs' crates to another macro. An entry in `labs.toml` therefore
+/// does not compile without its lab's code.
+fn lab_macro(labs: &[Lab]) -> String {
+    let crates: Vec<String> = labs.iter().map(|lab| format!("lab_{}", lab.id.get_ref())).collect();
+    let rule = format!("($then:ident) => {{ $then! {{ {} }} }};", crates.join(", "));
+    format!("#[macro_export] macro_rules! with_labs {{ {rule} }}\n")
 }
 
 fn listed_ids(exercises: &LabExercises) -> String {

@@ -1,6 +1,6 @@
 //! Signatures of the formulas that answer numeric cards: name, parameters and result dimension.
 //!
-//! The app implements the formulas (`src/study/practice/`) and tests that both lists agree. The signatures are here so
+//! The app implements the formulas (`crates/study/src/practice/`) and tests that both lists agree. The signatures are here so
 //! that a typo in a content file can be reported with its line.
 
 use crate::types::Unit;

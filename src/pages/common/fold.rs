@@ -1,8 +1,7 @@
 //! A folded section whose code loads when it is opened.
 
+use faultline_ui::lazy::{LazyView, use_lazy_if};
 use yew::prelude::*;
-
-use crate::ui::lazy::{LazyView, use_lazy_if};
 
 /// Renders `view` under a summary. It starts open if `is_requested`, and stays mounted once it has been open.
 #[hook]

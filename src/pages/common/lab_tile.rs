@@ -1,13 +1,13 @@
 //! A lab's tile on the home page and in the gallery.
 
+use faultline_platform::content::Lab;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::progress::activity::Activity;
 use yew::prelude::*;
 
 use super::progress_marks::lab_marks;
 use super::thumbnail::thumbnail;
-use crate::content::Lab;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::progress::activity::Activity;
 
 /// Renders a link to a lab, with its picture, question, key terms and progress. It opens the saved step of the story.
 pub fn lab_tile(lab: &'static Lab, activity: &Activity, is_current: bool) -> Html {

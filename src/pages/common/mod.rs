@@ -5,4 +5,5 @@ pub mod lab_tile;
 pub mod progress_marks;
 pub mod query_state;
 pub mod sketches;
+pub mod storage_warning;
 pub mod thumbnail;

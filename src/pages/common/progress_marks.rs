@@ -1,11 +1,10 @@
 //! Marks that show how far the student is with a lesson, a lab or a set of cards.
 
+use faultline_platform::format::pluralise;
+use faultline_study::progress::activity::LabProgress;
+use faultline_ui::icon;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
-
-use crate::study::progress::activity::LabProgress;
-use crate::ui::format::pluralise;
-use crate::ui::icon;
-use crate::ui::widgets::dynamic_text;
 
 /// The CSS class of a finished story, or of a full set of goals.
 const COMPLETE: &str = "complete";

@@ -1,8 +1,7 @@
 //! Decorative drawings for pages that are not labs. Their styles are in `static/css/tiles.css`.
 
+use faultline_viz::avatar::{Expression, face};
 use yew::prelude::*;
-
-use crate::viz::avatar::{Expression, face};
 
 /// A drawing, as SVG paths and labels.
 pub struct Sketch {

@@ -3,11 +3,10 @@
 //! Thumbnails are not part of any first load. A split build fetches them as prerendered files once the browser is idle
 //! (see `ssg::thumbnails`). An unsplit build has every lab's code, and draws them itself.
 
+use faultline_platform::content::Lab;
+use faultline_platform::{browser, loader};
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-use crate::content::Lab;
-use crate::platform::{browser, loader};
 
 /// Renders a lab's thumbnail. It is decoration, so it is left out if it fails to load or if Save-Data is on.
 pub fn thumbnail(lab: &'static Lab) -> Html {
@@ -47,7 +46,7 @@ async fn load(lab: &'static Lab) -> Option<Html> {
 /// Runs the lab's scenario and draws it. Returns `None` if the lab has no code.
 #[cfg(not(feature = "split"))]
 pub fn draw(lab: &Lab) -> Option<Html> {
-    let query = crate::platform::query::encode_query(lab.thumbnail_query());
-    let props = crate::labs::StaticViewProps { query, ..Default::default() };
+    let query = faultline_platform::query::encode_query(lab.thumbnail_query());
+    let props = faultline_lab_kit::descriptor::StaticViewProps { query, ..Default::default() };
     Some((crate::labs::descriptor(lab.id)?.static_view)(&props))
 }

@@ -1,24 +1,24 @@
 //! The student's cards on the course page: mastery per topic, misconceptions, review history and forecast.
 
+use faultline_platform::content::{self, ListEntry, TextBundle, Topic};
+use faultline_platform::course_path::in_course_order;
+use faultline_platform::format::pluralise;
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::{CHOSEN_KEY, Route, SETTINGS_QUERY};
+use faultline_platform::{browser, query};
+use faultline_study::progress::{CardCounts, Progress, use_progress};
+use faultline_study::scheduler::forecast::reviews_per_day;
+use faultline_study::scheduler::{LocalTime, Schedule};
+use faultline_ui::table::{Row, head, table, text};
+use faultline_ui::widgets::{dynamic_text, hint, placeholder};
 use yew::prelude::*;
 
 use super::problem_progress::ProblemProgress;
-use crate::content::{self, ListEntry, TextBundle, Topic};
+use crate::pages::course::heatmap::{days_of_weeks, heatmap};
+use crate::pages::course::review_forecast::review_forecast;
 use crate::pages::quiz::cards::cards_location;
 use crate::pages::quiz::due::use_study_scope;
-use crate::platform::course_path::in_course_order;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::Link;
-use crate::platform::route::{CHOSEN_KEY, Route, SETTINGS_QUERY};
-use crate::platform::{browser, query};
-use crate::study::progress::{CardCounts, Progress, use_progress};
-use crate::study::scheduler::forecast::reviews_per_day;
-use crate::study::scheduler::{LocalTime, Schedule};
-use crate::ui::format::pluralise;
-use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{dynamic_text, hint, placeholder};
-use crate::viz::chart::heatmap::{days_of_weeks, heatmap};
-use crate::viz::chart::review_forecast::review_forecast;
 
 const N_WEEKS: usize = 26;
 const N_DAYS_AHEAD: u32 = 30;

@@ -2,12 +2,11 @@
 
 use std::cell::Cell;
 
+use faultline_platform::content::Topic;
+use faultline_study::progress::activity::{Kind, record};
 use gloo::events::EventListener;
 use web_sys::{Element, Window};
 use yew::prelude::*;
-
-use crate::content::Topic;
-use crate::study::progress::activity::{Kind, record};
 
 #[derive(Properties, PartialEq)]
 pub struct LessonEndProps {

@@ -3,24 +3,23 @@
 //! Each lab's renderer is a separate chunk, lazy-loaded after the lesson text is displayed. Until then the figure
 //! reuses its prerendered DOM node (see `save_prerendered_svgs`).
 
+use faultline_lab_kit::descriptor::{InLesson, StaticViewProps};
 use faultline_model::tick::{Tick, parse_duration};
+use faultline_platform::content::{self, Figure, FigureControl};
+use faultline_platform::navigation::Link;
+use faultline_platform::query::{self, Query};
+use faultline_platform::route::Route;
+use faultline_platform::{browser, loader};
+use faultline_ui::lazy::use_lazy;
+use faultline_ui::rich_text::rich_text;
+use faultline_ui::viewport::use_viewport;
+use faultline_ui::widgets::{dynamic_text, placeholder};
+use faultline_viz::playback::{Playhead, animated, use_clip};
+use faultline_viz::strings::{PAUSE, PLAY};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::content::{self, Figure, FigureControl};
-use crate::lab_kit::descriptor::InLesson;
-use crate::labs::{self, StaticViewProps};
-use crate::platform::browser;
-use crate::platform::loader;
-use crate::platform::navigation::Link;
-use crate::platform::query::{self, Query};
-use crate::platform::route::Route;
-use crate::ui::lazy::use_lazy;
-use crate::ui::rich_text::rich_text;
-use crate::ui::viewport::use_viewport;
-use crate::ui::widgets::{dynamic_text, placeholder};
-use crate::viz::playback::{Playhead, animated, use_clip};
-use crate::viz::strings::{PAUSE, PLAY};
+use crate::labs;
 
 #[derive(Properties, PartialEq)]
 pub struct FigureProps {

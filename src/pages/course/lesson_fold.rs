@@ -1,11 +1,10 @@
 //! A lesson's folded sections, which open for a link to them and for printing.
 
+use faultline_platform::browser;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::prelude::*;
-
-use crate::platform::browser;
 
 pub fn fold(heading: Html, open: bool, text: Html) -> Html {
     html! { <details class="lesson-fold" {open}><summary>{ heading }</summary><div class="prose">{ text }</div></details> }

@@ -1,13 +1,13 @@
 //! Renders a lesson's blocks as HTML: headings, paragraphs, tables and interactive figures.
 
+use faultline_platform::content::lesson::{Section, anchor, sections};
+use faultline_platform::content::{Block, Inline, plain};
+use faultline_ui::rich_text::rich_text;
+use faultline_ui::table::{Row, table};
 use yew::prelude::*;
 
 use super::lesson_figure::LessonFigure;
 use super::lesson_fold::fold;
-use crate::content::lesson::{Section, anchor, sections};
-use crate::content::{Block, Inline, plain};
-use crate::ui::rich_text::rich_text;
-use crate::ui::table::{Row, table};
 
 /// Renders the body of a lesson. The page opens the section with the anchor `asked`, and scrolls to it.
 pub fn blocks(lesson: &'static [Block], asked: Option<&str>) -> Html {

@@ -4,6 +4,7 @@
 
 pub mod capacity_calculator;
 mod card_progress;
+mod heatmap;
 mod lesson_end;
 pub mod lesson_figure;
 mod lesson_fold;
@@ -11,24 +12,25 @@ mod lesson_text;
 pub mod myths;
 mod path;
 mod problem_progress;
+mod review_forecast;
 pub mod topic;
 mod totals;
 
+use faultline_platform::content::{self, PARTS, Pillar, Topic};
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::route::{PILLARS_QUERY, Route};
+use faultline_platform::{attachment, course_path};
+use faultline_study::own::joined::Joined;
+use faultline_study::progress::activity::{ResumePoint, use_activity};
+use faultline_study::progress::storage::LocalStorage;
+use faultline_study::progress::use_progress;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::lazy_view;
 use yew::prelude::*;
 
 use self::path::Path;
 use self::totals::{activity_warning, course_totals};
-use crate::content::{self, PARTS, Pillar, Topic};
 use crate::pages::common::fold::use_lazy_fold;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::route::{PILLARS_QUERY, Route};
-use crate::platform::{attachment, course_path};
-use crate::study::own::joined::Joined;
-use crate::study::progress::activity::{ResumePoint, use_activity};
-use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::use_progress;
-use crate::ui::icon::{self, icon};
-use crate::ui::lazy::lazy_view;
 
 lazy_view! { static CARDS: () = catalogue_cards::load_card_progress(card_progress::render); }
 

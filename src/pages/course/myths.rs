@@ -2,16 +2,15 @@
 //!
 //! No menu lists it, because each lesson has its myths. Cards link to one with `?doubt=same-client-same-server`.
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Myth, Texts, Topic};
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::{QueryParams, QueryWarning};
+use faultline_platform::route::Route;
+use faultline_ui::evidence_link::evidence_link;
+use faultline_ui::notice::query_warnings;
+use faultline_ui::rich_text::{definitions, rich_text};
 use yew::prelude::*;
-
-use crate::content::{self, Myth, Texts, Topic};
-use crate::platform::browser;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{QueryParams, QueryWarning};
-use crate::platform::route::Route;
-use crate::ui::evidence_link::evidence_link;
-use crate::ui::notice::query_warnings;
-use crate::ui::rich_text::{definitions, rich_text};
 
 #[derive(Properties, PartialEq)]
 pub struct MythsProps {
@@ -103,9 +102,10 @@ fn footnote(erratum: &'static Myth, is_requested: bool) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::content::TextBundle;
+    use faultline_platform::route::myth_query;
+
     use super::*;
-    use crate::content::TextBundle;
-    use crate::platform::route::myth_query;
 
     #[test]
     fn query_selects_a_myth_or_warns_about_an_unknown_id() {

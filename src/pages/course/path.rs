@@ -1,19 +1,19 @@
 //! The parts of the course, with each topic's steps and the student's progress in them.
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::content::{self, Lab, PARTS, Part, Topic};
+use faultline_platform::course_path;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::progress::Progress;
+use faultline_study::progress::activity::{Activity, Kind};
+use faultline_study::scheduler::estimate_minutes;
 use yew::prelude::*;
 
-use crate::content::{self, Lab, PARTS, Part, Topic};
-use crate::lab_kit::problem_link;
 use crate::pages::common::progress_marks::{done_mark, lab_done_mark};
 use crate::pages::common::sketches;
 use crate::pages::common::thumbnail::thumbnail;
 use crate::pages::write::exercises::{EXERCISES, WriteExercise};
-use crate::platform::course_path;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::progress::Progress;
-use crate::study::progress::activity::{Activity, Kind};
-use crate::study::scheduler::estimate_minutes;
 
 /// The student's position and progress along the course.
 pub struct Path<'a> {

@@ -1,15 +1,14 @@
 //! The student's latest marks in each kind of problem, on the course page.
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::browser;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::problem::{KINDS, ProblemKind};
+use faultline_study::progress::activity::use_activity;
+use faultline_ui::table::{Row, head, table, text};
+use faultline_ui::widgets::hint;
 use yew::prelude::*;
-
-use crate::lab_kit::problem_link;
-use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::problem::{KINDS, ProblemKind};
-use crate::study::progress::activity::use_activity;
-use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::hint;
 
 #[component]
 pub fn ProblemProgress() -> Html {

@@ -1,20 +1,20 @@
 //! A topic's page: the lesson, its labs, common myths and a link to its cards.
 
+use faultline_lab_kit::next_link::next_link;
+use faultline_platform::content::lesson::{minutes, sections};
+use faultline_platform::content::{self, Block, Texts, Topic, plain};
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::QueryParams;
+use faultline_platform::route::{Route, SECTION_KEY};
+use faultline_platform::{browser, course_path};
+use faultline_ui::rich_text::definitions;
 use yew::prelude::*;
 
 use super::lesson_end::LessonEnd;
 use super::lesson_fold::{fold, use_fold_opening};
 use super::lesson_text::blocks;
 use super::myths::myth_view;
-use crate::content::lesson::{minutes, sections};
-use crate::content::{self, Block, Texts, Topic, plain};
 use crate::pages::quiz::cards::card_query;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::QueryParams;
-use crate::platform::route::{Route, SECTION_KEY};
-use crate::platform::{browser, course_path};
-use crate::ui::next_link::next_link;
-use crate::ui::rich_text::definitions;
 
 /// Renders a topic's lesson with its contents, myths and cards.
 pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
@@ -131,8 +131,9 @@ fn contents(lesson: &[Block], has_myths: bool) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::content::Inline;
+
     use super::*;
-    use crate::content::Inline;
 
     fn paragraph(n_words: usize) -> Block {
         Block::Paragraph(vec![Inline::Text("word ".repeat(n_words))])

@@ -1,13 +1,12 @@
 //! The course page's totals of labs, challenges and lessons, and the warning if they are not saved.
 
+use faultline_platform::content::LABS;
+use faultline_platform::course_path;
+use faultline_study::progress::StorageStatus;
+use faultline_study::progress::activity::{self, Activity};
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::{dynamic_text, placeholder};
 use yew::prelude::*;
-
-use crate::content::LABS;
-use crate::platform::course_path;
-use crate::study::progress::StorageStatus;
-use crate::study::progress::activity::{self, Activity};
-use crate::ui::notice::notice;
-use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// Renders the numbers of labs finished, goals reached and lessons read.
 pub fn course_totals(activity: &Activity) -> Html {

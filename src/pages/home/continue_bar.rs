@@ -1,15 +1,15 @@
 //! The bar that takes a returning student to the place where they stopped.
 
+use faultline_platform::content::{LABS, Lab};
+use faultline_platform::navigation::Link;
+use faultline_study::progress::activity::Activity;
+use faultline_study::progress::{CardCounts, Progress};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::lazy::use_lazy;
+use faultline_ui::widgets::{dynamic_text, placeholder};
 use yew::prelude::*;
 
 use super::due_today::DUE_TODAY;
-use crate::content::{LABS, Lab};
-use crate::platform::navigation::Link;
-use crate::study::progress::activity::Activity;
-use crate::study::progress::{CardCounts, Progress};
-use crate::ui::icon::{self, icon};
-use crate::ui::lazy::use_lazy;
-use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// Renders the bar, or a placeholder on a first visit. `thumbnail` draws a lab's small picture.
 pub fn continue_bar(

@@ -1,15 +1,15 @@
 //! The link to today's cards in the Continue bar. It needs the scheduler, so the home page lazy-loads it.
 
+use faultline_platform::browser;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::progress::use_progress;
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use crate::pages::quiz::due::use_study_scope;
-use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::progress::use_progress;
-use crate::ui::format::pluralise;
-use crate::ui::lazy::lazy_view;
-use crate::ui::widgets::dynamic_text;
 
 lazy_view! { pub static DUE_TODAY: () = quiz::due_today(render); }
 

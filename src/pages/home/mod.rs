@@ -5,20 +5,20 @@ mod demo;
 mod door;
 mod due_today;
 
+use faultline_platform::content::{self, Lab, rows};
+use faultline_platform::course_path::CORE_LABS;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::{PILLARS_QUERY, Route};
+use faultline_study::progress::activity::use_activity;
+use faultline_study::progress::{CardCounts, use_progress};
 use yew::prelude::*;
 
 use self::continue_bar::continue_bar;
 use self::demo::view::HomeDemo;
 use self::door::door;
-use crate::content::{self, Lab, rows};
 use crate::pages::common::lab_tile::lab_tile;
 use crate::pages::common::sketches;
 use crate::pages::common::thumbnail::thumbnail;
-use crate::platform::course_path::CORE_LABS;
-use crate::platform::navigation::Link;
-use crate::platform::route::{PILLARS_QUERY, Route};
-use crate::study::progress::activity::use_activity;
-use crate::study::progress::{CardCounts, use_progress};
 
 const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &rows::COMMIT, &rows::STORM, &rows::SAVED];
 

@@ -2,12 +2,11 @@
 
 use std::cell::RefCell;
 
+use faultline_platform::content::Lab;
+use faultline_platform::navigation::{Link, Location, Site, use_site};
+use faultline_platform::route::Route;
+use faultline_ui::widgets::placeholder;
 use yew::prelude::*;
-
-use crate::content::Lab;
-use crate::platform::navigation::{Link, Location, Site, use_site};
-use crate::platform::route::Route;
-use crate::ui::widgets::placeholder;
 
 struct Origin {
     /// The navigation that opens the lab. The note disappears with the next one.

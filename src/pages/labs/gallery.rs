@@ -1,15 +1,15 @@
 //! The gallery of labs: the core labs, the others in course order, and the programming exercises.
 
+use faultline_platform::content::{self, LABS, Lab, PARTS, Part};
+use faultline_platform::course_path::{CORE_LABS, labs_of, topics_in};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::progress::activity::use_activity;
+use faultline_study::progress::use_progress;
 use yew::prelude::*;
 
-use crate::content::{self, LABS, Lab, PARTS, Part};
 use crate::pages::common::lab_tile::lab_tile;
 use crate::pages::write::exercises::{EXERCISES, WriteExercise};
-use crate::platform::course_path::{CORE_LABS, labs_of, topics_in};
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::progress::activity::use_activity;
-use crate::study::progress::use_progress;
 
 #[component]
 pub fn LabGallery() -> Html {

@@ -1,14 +1,14 @@
 //! The page around a lab: its heading with links to its lesson and its cards, and the lab's view.
 
+use faultline_lab_kit::frame::Heading;
+use faultline_platform::content::{self, Lab, Topic};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_ui::term::Definitions;
 use yew::prelude::*;
 
 use super::card_origin::CardOrigin;
-use crate::content::{self, Lab, Topic};
-use crate::lab_kit::frame::Heading;
 use crate::pages::metadata::lab_suffix;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::ui::term::Definitions;
 
 /// Renders `view` inside the lab's page.
 pub fn lab_page(lab: &'static Lab, view: fn() -> Html) -> Html {

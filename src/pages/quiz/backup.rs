@@ -1,22 +1,22 @@
 //! Exports, imports and deletes the student's progress.
 
+use faultline_platform::browser;
+use faultline_platform::file_import::delimited::split_cut_line;
+use faultline_platform::file_import::{self, ImportBlocked};
+use faultline_platform::format::{join_words, pluralise};
+use faultline_study::backup::{self, Restored};
+use faultline_study::decks::DecksHandle;
+use faultline_study::exam::{ImportOutcome, Imported};
+use faultline_study::progress::activity::is_in_backup;
+use faultline_study::progress::storage::LocalStorage;
+use faultline_study::progress::{BACKUP_FILE_NAME, Plan, ProgressHandle};
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::{button, confirming_button, hint, paragraph, placeholder};
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::study_settings::update_settings;
-use crate::platform::browser;
-use crate::platform::file_import::delimited::split_cut_line;
-use crate::platform::file_import::{self, ImportBlocked};
-use crate::study::backup::{self, Restored};
-use crate::study::decks::DecksHandle;
-use crate::study::exam::{ImportOutcome, Imported};
-use crate::study::progress::activity::is_in_backup;
-use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::{BACKUP_FILE_NAME, Plan, ProgressHandle};
-use crate::ui::format::{join_words, pluralise};
-use crate::ui::notice::notice;
-use crate::ui::widgets::{button, confirming_button, hint, paragraph, placeholder};
 
 const CUT_OFF: &str = " The file is cut off in the middle of a line, so the rest of your work is missing from it. Copy or \
                        export the backup again, and import that.";

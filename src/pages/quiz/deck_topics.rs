@@ -1,13 +1,12 @@
 //! The user's decks for pages that only ask their cards. Most students have none, so the code that reads them is
 //! loaded only if something is stored.
 
+use faultline_platform::browser;
+use faultline_platform::content::Topic;
+use faultline_study::decks::{last_topics, may_have_decks, read_topics};
+use faultline_study::progress::storage_events::use_storage_refresh;
+use faultline_ui::lazy_view;
 use yew::prelude::*;
-
-use crate::content::Topic;
-use crate::platform::browser;
-use crate::study::decks::{last_topics, may_have_decks, read_topics};
-use crate::study::progress::storage_events::use_storage_refresh;
-use crate::ui::lazy::lazy_view;
 
 const NOT_LOADED: &str =
     "Your own decks could not be loaded, but they are still saved. Check your connection and reload.";

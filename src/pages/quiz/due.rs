@@ -1,14 +1,14 @@
 //! Decides which topics the student is studying, and builds the schedule that every page of the quiz shares.
 
+use faultline_platform::content::{self, Lab, Topic};
+use faultline_platform::course_path::{CORE_LABS, in_course_order};
+use faultline_study::decks::DecksHandle;
+use faultline_study::progress::activity::{Activity, use_activity};
+use faultline_study::progress::{Mastery, Progress, StorageStatus, use_progress};
+use faultline_study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};
 use yew::prelude::*;
 
 use super::deck_topics::use_deck_topics;
-use crate::content::{self, Lab, Topic};
-use crate::platform::course_path::{CORE_LABS, in_course_order};
-use crate::study::decks::DecksHandle;
-use crate::study::progress::activity::{Activity, use_activity};
-use crate::study::progress::{Mastery, Progress, StorageStatus, use_progress};
-use crate::study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};
 
 /// The topics that cards come from.
 #[derive(Clone, PartialEq)]
@@ -147,10 +147,11 @@ impl StudyScope {
 
 #[cfg(test)]
 mod tests {
+    use faultline_study::progress::{Review, StudySettings};
+    use faultline_study::scheduler::Day;
+    use faultline_study::testing::activity;
+
     use super::*;
-    use crate::study::progress::activity::activity;
-    use crate::study::progress::{Review, StudySettings};
-    use crate::study::scheduler::Day;
 
     const NOW: LocalTime = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
 

@@ -15,6 +15,17 @@ mod today;
 pub mod topic_picker;
 mod ways;
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Topic};
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::value_of;
+use faultline_platform::route::{EXAM_DATE, FROM_TEACHER, REVISION_SHEET_QUERY, Route, SETTINGS_QUERY};
+use faultline_study::progress::{CardCounts, Progress, ProgressHandle, use_progress};
+use faultline_study::scheduler::Day;
+use faultline_ui::lazy::use_lazy_if;
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use self::cards::cards_location;
@@ -24,17 +35,7 @@ use self::study_settings::select_topics;
 use self::today::TodayProps;
 use self::topic_picker::{TopicChange, TopicPicker, toggled};
 use self::ways::Ways;
-use crate::content::{self, Topic};
 use crate::pages::common::fold::use_lazy_fold;
-use crate::platform::browser;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::value_of;
-use crate::platform::route::{EXAM_DATE, FROM_TEACHER, REVISION_SHEET_QUERY, Route, SETTINGS_QUERY};
-use crate::study::progress::{CardCounts, Progress, ProgressHandle, use_progress};
-use crate::study::scheduler::Day;
-use crate::ui::format::pluralise;
-use crate::ui::lazy::{lazy_view, use_lazy_if};
-use crate::ui::widgets::dynamic_text;
 
 lazy_view! { static SETTINGS: Callback<()> = quiz_settings::load_quiz_settings(settings::render); }
 lazy_view! { static TODAY: TodayProps = quiz_today::load_quiz_today(today::render); }

@@ -1,20 +1,20 @@
 //! "Plan my revision": a dialog for the date of the exam and its topics, which the Quiz page then has ticked.
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Topic};
+use faultline_platform::format::{format_interval, pluralise};
+use faultline_platform::navigation::use_site;
+use faultline_platform::query::Query;
+use faultline_study::progress::{Progress, StudySettings, use_progress};
+use faultline_study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
+use faultline_ui::dialog::Dialog;
+use faultline_ui::widgets::{dynamic_text, hint};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::due::StudyScope;
 use super::study_settings::{select_topics, update_settings};
 use super::topic_picker::{TopicPicker, toggled};
-use crate::content::{self, Topic};
-use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::query::Query;
-use crate::study::progress::{Progress, StudySettings, use_progress};
-use crate::study::scheduler::{Day, LocalTime, estimate_minutes, forecast};
-use crate::ui::dialog::Dialog;
-use crate::ui::format::{format_interval, pluralise};
-use crate::ui::widgets::{dynamic_text, hint};
 
 /// The query that opens the dialog on arrival.
 const OPEN_QUERY: &str = "plan=1";

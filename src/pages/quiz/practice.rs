@@ -5,21 +5,21 @@
 //! one, for the topics that the student is studying. The answers do not affect spaced repetition.
 
 use faultline_model::prng;
+use faultline_platform::browser;
+use faultline_platform::content::{self, Card, CardKind, TextBundle, Topic};
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::{Link, Location, Site, use_site};
+use faultline_platform::query::{self, QueryParams, QueryWarning};
+use faultline_platform::query_values::parse_seed;
+use faultline_platform::route::Route;
+use faultline_study::exam::{edition_param, take_edition, take_topics};
+use faultline_study::round::ROUND_LENGTH;
+use faultline_ui::notice::query_warnings;
 use rand::seq::SliceRandom;
 use yew::prelude::*;
 
 use super::cards::{Ending, RoundHandle, RoundKind, RoundPlayer, SUMMARY, use_round};
 use super::due::use_study_scope;
-use crate::content::{self, Card, CardKind, TextBundle, Topic};
-use crate::platform::browser;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Link, Location, Site, use_site};
-use crate::platform::query::{self, QueryParams, QueryWarning};
-use crate::platform::query_values::parse_seed;
-use crate::platform::route::Route;
-use crate::study::exam::{edition_param, take_edition, take_topics};
-use crate::study::round::ROUND_LENGTH;
-use crate::ui::notice::query_warnings;
 
 /// The page's query parameters.
 #[derive(Debug, Clone, PartialEq)]

@@ -1,9 +1,9 @@
 //! The exams and homework that a student has begun or handed in, as the Quiz page lists them.
 
-use crate::platform::browser;
-use crate::study::exam::{Attempt, AttemptTab, Attempts};
-use crate::study::progress::storage::LocalStorage;
-use crate::study::scheduler::LocalTime;
+use faultline_platform::browser;
+use faultline_study::exam::{Attempt, AttemptTab, Attempts};
+use faultline_study::progress::storage::LocalStorage;
+use faultline_study::scheduler::LocalTime;
 
 /// An entry of the menu of exams.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! "Settings and backup" on the Quiz page.
 
+use faultline_platform::browser;
+use faultline_study::decks::use_decks;
+use faultline_study::progress::use_progress;
 use yew::prelude::*;
 
 use super::backup::use_backup_section;
 use super::due::use_study_scope_with;
 use super::study_settings::settings_form;
-use crate::platform::browser;
-use crate::study::decks::use_decks;
-use crate::study::progress::use_progress;
 
 pub fn render(on_import: &Callback<()>) -> Html {
     html! { <Settings {on_import} /> }

@@ -1,13 +1,12 @@
 //! The study settings form: desired retention and new cards per day.
 
+use faultline_platform::browser;
+use faultline_platform::content::Topic;
+use faultline_platform::format::format_interval;
+use faultline_study::progress::{ProgressHandle, StudySettings};
+use faultline_study::scheduler::Schedule;
+use faultline_ui::widgets::{hint, placeholder, select};
 use yew::prelude::*;
-
-use crate::content::Topic;
-use crate::platform::browser;
-use crate::study::progress::{ProgressHandle, StudySettings};
-use crate::study::scheduler::Schedule;
-use crate::ui::format::format_interval;
-use crate::ui::widgets::{hint, placeholder, select};
 
 const RETENTIONS: [u16; 6] = [80, 85, 90, 92, 95, 97];
 const NEW_PER_DAY: [u16; 8] = [0, 5, 10, 15, 20, 30, 50, 100];

@@ -1,10 +1,9 @@
 //! The student's topic picker on the Quiz page. The revision plan, problems and exams follow it.
 
+use faultline_platform::content::Topic;
+use faultline_platform::course_path::in_course_order;
+use faultline_ui::widgets::{checkbox, dynamic_text};
 use yew::prelude::*;
-
-use crate::content::Topic;
-use crate::platform::course_path::in_course_order;
-use crate::ui::widgets::{checkbox, dynamic_text};
 
 /// A change to the selection: some topics, and whether they are now selected.
 pub type TopicChange = (Vec<&'static Topic>, bool);

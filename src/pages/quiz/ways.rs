@@ -1,5 +1,19 @@
 //! The three entries of the Quiz page: Cards, Problems and Exam.
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::browser;
+use faultline_platform::content::{self, Lab, Topic};
+use faultline_platform::format::{format_interval, pluralise};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::exam::ExamConfig;
+use faultline_study::problem::ProblemKind;
+use faultline_study::problem::results::{Drill, missed, next_in_lab};
+use faultline_study::progress::activity::{Activity, use_activity};
+use faultline_study::progress::{Mastery, Progress, use_progress};
+use faultline_study::round::ROUND_LENGTH;
+use faultline_study::scheduler::{DailyPlan, LocalTime};
+use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
 use super::cards::{DailySet, cards_location};
@@ -7,21 +21,7 @@ use super::due::StudyScope;
 use super::exam::size_fields;
 use super::saved_exams::{SavedExam, saved_exams};
 use super::today::drill_location;
-use crate::content::{self, Lab, Topic};
-use crate::lab_kit::problem_link;
 use crate::pages::common::sketches::{self, Sketch};
-use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::exam::ExamConfig;
-use crate::study::problem::ProblemKind;
-use crate::study::problem::results::{Drill, missed, next_in_lab};
-use crate::study::progress::activity::{Activity, use_activity};
-use crate::study::progress::{Mastery, Progress, use_progress};
-use crate::study::round::ROUND_LENGTH;
-use crate::study::scheduler::{DailyPlan, LocalTime};
-use crate::ui::format::{format_interval, pluralise};
-use crate::ui::widgets::{dynamic_text, select};
 
 const DIAGRAM: Sketch = Sketch {
     view_box: "0 0 300 160",

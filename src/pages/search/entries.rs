@@ -1,11 +1,13 @@
 //! Lists what can be found: topics, labs, pages, terms, Solve's unknowns, lesson sections, challenges, exercises and cards.
 
-use crate::content::{self, Lab, ListEntry, Passage, Place, Term, TextBundle, Texts, Topic, plain};
+use faultline_platform::content::{self, Lab, ListEntry, Passage, Place, Term, TextBundle, Texts, Topic, plain};
+use faultline_platform::query;
+use faultline_platform::route::{REVISION_SHEET_QUERY, Route, section_query, term_query};
+use faultline_study::solve::catalogue::{self, FindEntry, KINDS};
+
+use crate::pages::metadata;
 use crate::pages::quiz::cards;
 use crate::pages::write::exercises::{EXERCISES, WriteExercise};
-use crate::platform::query;
-use crate::platform::route::{REVISION_SHEET_QUERY, Route, section_query, term_query};
-use crate::study::solve::catalogue::{self, FindEntry, KINDS};
 
 /// What an entry is. Equally good results are listed in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,7 +123,10 @@ fn page_entry(route: Route) -> Option<Entry> {
         Route::About => "about license copyright citation hosting cookies tracking gdpr privacy policy",
         _ => "",
     };
-    Some(Entry { keywords: keywords.to_owned(), ..Entry::new(Kind::Page, &route.title(), &route.description(), route) })
+    Some(Entry {
+        keywords: keywords.to_owned(),
+        ..Entry::new(Kind::Page, &route.title(), &metadata::description(&route), route)
+    })
 }
 
 fn revision_sheet_entry() -> Entry {

@@ -1,15 +1,15 @@
 //! The glossary: every term with its definition, under an A–Z index.
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Term};
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::{QueryParams, QueryWarning};
+use faultline_platform::route::Route;
+use faultline_ui::notice::query_warnings;
+use faultline_ui::rich_text::definition;
 use yew::prelude::*;
 
 use super::QUERY_KEY;
-use crate::content::{self, Term};
-use crate::platform::browser;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{QueryParams, QueryWarning};
-use crate::platform::route::Route;
-use crate::ui::notice::query_warnings;
-use crate::ui::rich_text::definition;
 
 #[component]
 pub fn Glossary() -> Html {

@@ -11,19 +11,19 @@ mod tests;
 
 use std::cell::OnceCell;
 
+use faultline_platform::content::{self, TextBundle};
+use faultline_platform::embed;
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::use_site;
+use faultline_platform::query::{self, QueryParams};
+use faultline_platform::route::Route;
+use faultline_ui::widgets::{dynamic_text, placeholder};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use self::glossary::Glossary;
 use self::index::{Index, SearchResults};
 use self::results::{hits_sentence, use_result_list};
-use crate::content::{self, TextBundle};
-use crate::platform::embed;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::use_site;
-use crate::platform::query::{self, QueryParams};
-use crate::platform::route::Route;
-use crate::ui::widgets::{dynamic_text, placeholder};
 
 const QUERY_KEY: &str = "q";
 const INDEX_BUNDLES: [TextBundle; 2] = [TextBundle::Lists, TextBundle::Search];

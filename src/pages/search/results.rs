@@ -1,12 +1,12 @@
 //! The list of search results.
 
+use faultline_platform::navigation::Link;
+use faultline_platform::{browser, query};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::entries::Entry;
 use super::index::SearchResults;
-use crate::platform::navigation::Link;
-use crate::platform::{browser, query};
-use crate::ui::widgets::dynamic_text;
 
 /// How many results are listed until the user asks for all. Rendering a thousand takes seconds on a phone.
 const FIRST_RESULTS: usize = 100;

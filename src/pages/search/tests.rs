@@ -1,10 +1,11 @@
 //! Searches of the whole course.
 
+use faultline_platform::content;
+use faultline_platform::route::Route;
+use faultline_study::solve::catalogue;
+
 use super::entries::{Entry, Kind};
 use super::index::Index;
-use crate::content;
-use crate::platform::route::Route;
-use crate::study::solve::catalogue;
 
 /// Describes a query's top result and any corrections.
 fn first(index: &Index, typed: &str) -> String {

@@ -1,18 +1,16 @@
 //! The buttons under a sheet: to the lab, to practice, and to take the working away.
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::navigation::{Link, Location, Site};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_platform::{browser, content, embed};
+use faultline_study::problem::KINDS;
+use faultline_study::solve::{Evaluation, Run, Worksheet, catalogue};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
-use crate::content;
-use crate::lab_kit::problem_link;
 use crate::pages::teach::share::copy::CopyButton;
-use crate::platform::browser;
-use crate::platform::embed;
-use crate::platform::navigation::{Link, Location, Site};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::study::problem::KINDS;
-use crate::study::solve::{Evaluation, Run, Worksheet, catalogue};
-use crate::ui::widgets::dynamic_text;
 
 const WATCH: &str = "Watch it run";
 

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::solve::view;
+use faultline_platform::browser;
+use faultline_study::problem::Expected;
+use faultline_study::problem::marking::{PartVerdict, judge};
+use faultline_study::question::Response;
+use faultline_study::solve::{Answer, Evaluation, FieldError, Solution, Worksheet};
+use faultline_ui::widgets::dynamic_text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::form::field_id;
-use crate::lab_kit::solve::view;
-use crate::platform::browser;
-use crate::study::problem::Expected;
-use crate::study::problem::marking::{PartVerdict, judge};
-use crate::study::question::Response;
-use crate::study::solve::{Answer, Evaluation, FieldError, Solution, Worksheet};
-use crate::ui::widgets::dynamic_text;
 
 /// An evaluation as a property, which is equal only to itself.
 #[derive(Clone)]

@@ -1,14 +1,14 @@
 //! A sheet's form: the givens, the choice of the unknown, and the further givens that it needs.
 
+use faultline_lab_kit::solve::view::pills;
+use faultline_platform::browser;
+use faultline_study::solve::{Evaluation, Field, FieldError, Given, Rows, Worksheet, catalogue};
+use faultline_ui::widgets::{dynamic_text, message, select_options};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::sheet::Edit;
-use crate::lab_kit::solve::view::pills;
-use crate::platform::browser;
-use crate::study::solve::{Evaluation, Field, FieldError, Given, Rows, Worksheet, catalogue};
-use crate::ui::widgets::{dynamic_text, message, select_options};
 
 /// What the form is drawn from.
 pub struct Form<'a> {

@@ -1,15 +1,15 @@
 //! The list of the kinds of exercise, with its filter.
 
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::{self, QueryParams};
+use faultline_platform::route::Route;
+use faultline_study::solve::catalogue::{FindEntry, GROUPS, KINDS, Kind};
+use faultline_ui::widgets::dynamic_text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::thumbnails::thumbnail;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{self, QueryParams};
-use crate::platform::route::Route;
-use crate::study::solve::catalogue::{FindEntry, GROUPS, KINDS, Kind};
-use crate::ui::format::pluralise;
-use crate::ui::widgets::dynamic_text;
 
 const FILTER_KEY: &str = "q";
 

@@ -10,16 +10,15 @@ mod list;
 mod sheet;
 mod thumbnails;
 
+use faultline_platform::route::Route;
 use yew::prelude::*;
 
 pub use self::list::SolvePage;
 use self::sheet::SheetPage;
-use crate::platform::route::Route;
-use crate::study::solve::Exercise;
 
 /// Renders a route's sheet, if its exercise is one of these.
-pub fn sheet_page(route: &Route, exercises: &[&'static Exercise]) -> Option<Html> {
+pub fn sheet_page(route: &Route, exercises: exercises::Exercises) -> Option<Html> {
     let Route::Sheet(sheet) = route else { return None };
-    let exercise = *exercises.iter().find(|exercise| exercise.id == sheet.id)?;
+    let exercise = exercises::find(exercises, sheet.id)?;
     Some(html! { <SheetPage {exercise} /> })
 }

@@ -3,6 +3,16 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_lab_kit::solve::view;
+use faultline_platform::browser::{self, storage};
+use faultline_platform::embed;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::{QUERY_MAX, Query};
+use faultline_platform::route::Route;
+use faultline_study::problem::Figure;
+use faultline_study::solve::{Evaluation, Exercise, Inputs, Sequel, Solution, Worksheet, catalogue};
+use faultline_ui::notice::query_warnings;
+use faultline_ui::widgets::{hint, placeholder};
 use gloo::timers::callback::Timeout;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -10,16 +20,6 @@ use yew::prelude::*;
 use super::actions::actions;
 use super::answer::{self, Reply};
 use super::form::Form;
-use crate::lab_kit::solve::view;
-use crate::platform::browser::{self, storage};
-use crate::platform::embed;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::{QUERY_MAX, Query};
-use crate::platform::route::Route;
-use crate::study::problem::Figure;
-use crate::study::solve::{Evaluation, Exercise, Inputs, Sequel, Solution, Worksheet, catalogue};
-use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{hint, placeholder};
 
 /// The key under which "Check my answer first" is remembered.
 const CHECK_STORAGE_KEY: &str = "faultline.solve.check";

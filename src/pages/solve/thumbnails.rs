@@ -1,9 +1,8 @@
 //! The small pictures on the cards of the list.
 
+use faultline_lab_kit::solve::drawing::{chip, rift};
+use faultline_viz::shapes::{circle, path, text};
 use yew::prelude::*;
-
-use crate::lab_kit::solve::drawing::{chip, rift};
-use crate::viz::shapes::{circle, path, text};
 
 const SQUARE: [i32; 2] = [18, 19];
 

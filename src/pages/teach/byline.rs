@@ -1,8 +1,7 @@
 //! The note that a story or a course is not Faultline's.
 
+use faultline_ui::icon::{self, icon};
 use yew::prelude::*;
-
-use crate::ui::icon::{self, icon};
 
 /// Renders "Written by the sender". The name is in quotation marks, because nobody has verified it.
 pub fn byline(verb: &str, by: &str) -> Html {

@@ -3,18 +3,19 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_platform::browser;
+use faultline_platform::file_import::mail;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::class_results::Source;
+use faultline_ui::lazy::{Fetch, use_lazy_fn, use_lazy_if};
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::{button, client_only, error_message, hint, placeholder};
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::class_tables::{self, ClassTablesProps};
-use crate::platform::browser;
-use crate::platform::file_import::mail;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::class_results::Source;
-use crate::ui::lazy::{Fetch, lazy_view, use_lazy_fn, use_lazy_if};
-use crate::ui::widgets::{button, client_only, error_message, hint, placeholder};
 
 /// Maximum size of a file, in bytes. A report takes a few thousand, but an email may carry photos.
 const FILE_MAX: usize = 50_000_000;

@@ -2,27 +2,27 @@
 
 use std::collections::BTreeSet;
 
+use faultline_platform::browser;
+use faultline_platform::content::{TextBundle, Topic};
+use faultline_platform::format::join_words;
+use faultline_platform::loader::use_text_bundles;
+use faultline_study::class_results::{
+    ClassResults, Column, Correction, Inbox, Marker, Mistake, ReportedAnswer, Rewording, Source,
+};
+use faultline_study::decks::{DeckCollection, UserDeck, use_decks};
+use faultline_study::own::course::Course;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::{DraftStorage, Kind};
+use faultline_study::own::edit_time;
+use faultline_study::own::sent_deck::Channel;
+use faultline_study::progress::storage::LocalStorage;
+use faultline_ui::evidence_link::run_link;
+use faultline_ui::table::{Row, head, table, text};
+use faultline_ui::widgets::{button, checkbox, hint, paragraph, status};
 use yew::prelude::*;
 
 use super::share::file_stem;
-use crate::content::{TextBundle, Topic};
 use crate::pages::quiz::exam::problem_code::{pose, use_problem_code};
-use crate::platform::browser;
-use crate::platform::loader::use_text_bundles;
-use crate::study::class_results::{
-    ClassResults, Column, Correction, Inbox, Marker, Mistake, ReportedAnswer, Rewording, Source,
-};
-use crate::study::decks::{DeckCollection, UserDeck, use_decks};
-use crate::study::own::course::Course;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::study::own::edit_time;
-use crate::study::own::sent_deck::Channel;
-use crate::study::progress::storage::LocalStorage;
-use crate::ui::evidence_link::run_link;
-use crate::ui::format::join_words;
-use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{button, checkbox, hint, paragraph, status};
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct ClassTablesProps {

@@ -1,15 +1,16 @@
 //! The address `embed/`: the Share dialogue over the Teach page, with all its embed options in the query string.
 
+use faultline_platform::navigation::{Location, use_site};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_ui::lazy::use_lazy;
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::use_is_mounted;
 use yew::prelude::*;
 
 use super::TeachersPage;
 use super::embed_snippet::EmbedConfig;
 use super::share::{Builder, Output, ShareDialog};
-use crate::platform::navigation::{Location, use_site};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::ui::lazy::{lazy_view, use_lazy};
-use crate::ui::widgets::use_is_mounted;
 
 lazy_view! { static DIALOG: () = teaching_own::load_embed_dialog(render_dialog); }
 

@@ -2,13 +2,13 @@
 //!
 //! The examples use the Share dialogue's snippet generator, so they cannot go out of date.
 
+use faultline_platform::browser;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::route::Route;
 use yew::prelude::*;
 
 use super::embed_snippet::EmbedConfig;
 use super::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
-use crate::platform::browser;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::route::Route;
 
 /// The example embed: the quorum lab with five replicas, where users choose the quorum sizes.
 const EXAMPLE: &str = "lab=quorum&n=5&locked=n&hidden=challenges";

@@ -1,15 +1,15 @@
 //! "Present a lab": a menu of labs with their teaching notes, and links to presenter mode.
 
+use faultline_platform::content::{self, LABS, Lab, rows};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_platform::{browser, course_path};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::presenter_link;
+use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
-use crate::content::{self, LABS, Lab, rows};
 use crate::pages::common::thumbnail::thumbnail;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::platform::{browser, course_path};
-use crate::ui::icon::{self, icon};
-use crate::ui::presenter_link;
-use crate::ui::widgets::{dynamic_text, select};
 
 const NOTE_HEADINGS: [&str; 4] = ["Aim", "Key terms", "Common mistake", "Ask the class"];
 

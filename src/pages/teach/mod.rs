@@ -19,11 +19,11 @@ mod story_editor;
 mod tools;
 pub mod work_backup;
 
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::route::Route;
 use yew::prelude::*;
 
 use self::lecture::LecturePicker;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::route::Route;
 
 #[component]
 pub fn TeachersPage() -> Html {

@@ -1,23 +1,23 @@
 //! The ways into the story editor: a new story in a chosen lab, a draft in this browser, or a file.
 
+use faultline_platform::content::{self, rows};
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Location, Site, use_site};
+use faultline_platform::route::Route;
+use faultline_platform::{attachment, course_path};
+use faultline_study::decks::{DecksHandle, use_decks};
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::{Draft, DraftStorage, Kind};
+use faultline_study::own::story_file::{self, Story};
+use faultline_study::progress::storage::Storage;
+use faultline_study::progress::storage_events::use_storage_refresh;
+use faultline_ui::lazy::use_lazy;
+use faultline_ui::widgets::{error_message, hint, select};
+use faultline_ui::{icon, lazy_view};
 use yew::prelude::*;
 
 use super::own_course::opened_file::OpenedFile;
 use super::own_work::{edit_location, file_button, now, removal_button, save_as_draft, with_note};
-use crate::content::{self, rows};
-use crate::platform::navigation::{Link, Location, Site, use_site};
-use crate::platform::route::Route;
-use crate::platform::{attachment, course_path};
-use crate::study::decks::{DecksHandle, use_decks};
-use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{Draft, DraftStorage, Kind};
-use crate::study::own::story_file::{self, Story};
-use crate::study::progress::storage::Storage;
-use crate::study::progress::storage_events::use_storage_refresh;
-use crate::ui::format::pluralise;
-use crate::ui::icon;
-use crate::ui::lazy::{lazy_view, use_lazy};
-use crate::ui::widgets::{error_message, hint, select};
 
 lazy_view! { static SAVED: () = teaching_own::load_saved_stories(render_saved); }
 

@@ -1,20 +1,21 @@
 //! What the pages about a lecturer's own stories and courses share: new drafts, files, and editable titles.
 
+use faultline_lab_kit::settings::setting::EmbedOption;
+use faultline_platform::file_import::{self, DecodeError, load_importers, normalise_line_endings};
+use faultline_platform::navigation::Location;
+use faultline_platform::route::Route;
+use faultline_platform::{attachment, browser, query};
+use faultline_study::decks::SAVED_BYTES_MAX;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::DraftStorage;
+use faultline_study::own::hashed_id;
+use faultline_study::own::story_file::Story;
+use faultline_ui::icon::{self, icon};
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::labs::{self, EmbedOption};
-use crate::platform::file_import::{self, DecodeError, load_importers, normalise_line_endings};
-use crate::platform::navigation::Location;
-use crate::platform::route::Route;
-use crate::platform::{attachment, browser, query};
-use crate::study::decks::SAVED_BYTES_MAX;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::DraftStorage;
-use crate::study::own::hashed_id;
-use crate::study::own::story_file::Story;
-use crate::ui::icon::{self, icon};
+use crate::labs;
 
 pub fn now() -> u64 {
     browser::now_ms() as u64

@@ -1,13 +1,12 @@
 //! Has `static/package.js` make an LMS package, and shows its progress and the outcome.
 
+use faultline_platform::browser;
+use faultline_platform::navigation::use_site;
+use faultline_platform::route::Route;
+use faultline_ui::widgets::{placeholder, status};
 use serde_json::json;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
-use crate::ui::widgets::{placeholder, status};
 
 /// Handle to the making of packages, one at a time.
 #[derive(Clone)]

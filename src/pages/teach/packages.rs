@@ -2,11 +2,11 @@
 //!
 //! `static/package-plan.js` tells what a package contains by the suffix of its file name.
 
+use faultline_platform::{browser, course_path};
+use faultline_ui::widgets::{hint, placeholder, select, status};
 use yew::prelude::*;
 
 use super::package_maker::use_package_maker;
-use crate::platform::{browser, course_path};
-use crate::ui::widgets::{hint, placeholder, select, status};
 
 /// A packaging standard, as (file name slug, display name).
 type Standard = (&'static str, &'static str);

@@ -3,12 +3,12 @@
 //! The single-file build has no sibling files, so it hides elements with the class `on-a-host`. A site built without
 //! packages hides the class `courses`, and one without an offline cache the class `needs-offline-cache`.
 
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
 use yew::prelude::*;
 
 use super::own_stories::OwnStories;
 use crate::pages::common::sketches::Sketch;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
 
 /// The file name of the single-file build.
 const SINGLE_FILE: &str = "faultline.html";

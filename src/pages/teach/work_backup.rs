@@ -1,18 +1,17 @@
 //! Reminds an author to back up their stories, courses and decks, by the rules for a student's answers.
 
+use faultline_platform::browser;
+use faultline_study::backup;
+use faultline_study::decks::{UserDeck, use_decks};
+use faultline_study::own::drafts::{DraftStorage, Kind};
+use faultline_study::own::sent_deck::is_sent;
+use faultline_study::progress::backup_reminder::{backed_up_at, is_overdue};
+use faultline_study::progress::storage::LocalStorage;
+use faultline_study::progress::use_progress;
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::button;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-use crate::platform::browser;
-use crate::study::backup;
-use crate::study::decks::{UserDeck, use_decks};
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::study::own::sent_deck::is_sent;
-use crate::study::progress::backup_reminder::{backed_up_at, is_overdue};
-use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::use_progress;
-use crate::ui::notice::notice;
-use crate::ui::widgets::button;
 
 const EXPLANATION: &str = "Your stories, courses and decks are stored only in this browser, which may delete them without \
                            asking. Save them as one file. Restore it under Quiz, Settings and backup.";

@@ -1,6 +1,11 @@
 //! The page's first column: the editor, the search and its results.
 
+use faultline_platform::browser::storage::StorageError;
 use faultline_script::ScriptError;
+use faultline_study::programs::Program;
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::{dynamic_text, paragraph, placeholder};
+use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
 use super::editor::Editor;
@@ -9,11 +14,6 @@ use super::results::Results;
 use super::state::EditorState;
 use super::storage::TaskStore;
 use super::{edits, help, search, strings, versions};
-use crate::platform::browser::storage::StorageError;
-use crate::study::programs::Program;
-use crate::ui::notice::notice;
-use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
-use crate::viz::playback::Playhead;
 
 pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, playhead: &Playhead) -> Html {
     let params = &*state.params;

@@ -2,7 +2,10 @@
 //!
 //! Its script loads with this page only. Until then, and in the prerendered page, the element shows the program as text.
 
+use faultline_platform::browser;
+use faultline_platform::jobs::web_worker::assets_url;
 use faultline_script::ScriptError;
+use faultline_ui::widgets::{dynamic_text, error_message, placeholder};
 use gloo::events::EventListener;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -10,9 +13,6 @@ use web_sys::CustomEvent;
 use yew::prelude::*;
 
 use super::{api, strings};
-use crate::platform::browser;
-use crate::platform::jobs::web_worker::assets_url;
-use crate::ui::widgets::{dynamic_text, error_message, placeholder};
 
 /// Path of the element's script, relative to the wasm bundle's folder.
 const SCRIPT: &str = "worker/editor.js";

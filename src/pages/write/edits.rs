@@ -2,11 +2,11 @@
 
 use faultline_model::scenario::Step;
 use faultline_script::challenges::Scenario;
+use faultline_study::programs::Program;
 use yew::prelude::*;
 
 use super::state::EditorState;
 use super::storage::TaskStore;
-use crate::study::programs::Program;
 
 /// Shows what the user types, and saves it immediately. A program from a link does not replace the user's own.
 pub fn on_input(state: &EditorState) -> Callback<String> {

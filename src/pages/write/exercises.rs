@@ -2,12 +2,12 @@
 //!
 //! The names and titles repeat those of `CHALLENGES`, which would bring every program and the judge into those pages.
 
+use faultline_platform::query;
+use faultline_study::programs::SavedProgram;
 use yew::prelude::*;
 
 use super::storage::storage;
 use crate::pages::common::progress_marks::done_mark;
-use crate::platform::query;
-use crate::study::programs::SavedProgram;
 
 /// A challenge of the protocol editor, and its place in the course.
 pub struct WriteExercise {
@@ -60,7 +60,7 @@ mod tests {
                 (params.task.id().as_str(), exercise.title, warnings),
                 (challenge.name, challenge.title, vec![])
             );
-            assert!(crate::content::topic(exercise.topic).is_some(), "{}", exercise.name);
+            assert!(faultline_platform::content::topic(exercise.topic).is_some(), "{}", exercise.name);
         }
     }
 }

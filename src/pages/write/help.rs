@@ -1,12 +1,12 @@
 //! Help for the protocol editor: the API reference, hint and solution, and the controls that replace the program.
 
 use faultline_script::challenges::Challenge;
+use faultline_study::programs::{Program, SavedProgram};
+use faultline_ui::widgets::{button, dynamic_text, paragraph, placeholder};
 use yew::prelude::*;
 
 use super::params::EditorParams;
 use super::{api, strings};
-use crate::study::programs::{Program, SavedProgram};
-use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// Renders a button that replaces the program.
 fn replace_button(label: &'static str, program: Program, replace: &Callback<Program>) -> Html {

@@ -10,13 +10,13 @@ use faultline_model::tick::Tick;
 use faultline_model::trace::Recording;
 use faultline_script::challenges::N_CLIENTS;
 use faultline_script::transcript::Transcript;
+use faultline_ui::widgets::dynamic_text;
+use faultline_viz::captions::action_caption;
+use faultline_viz::names::Names;
+use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
 use super::strings;
-use crate::ui::widgets::dynamic_text;
-use crate::viz::captions::action_caption;
-use crate::viz::names::Names;
-use crate::viz::playback::Playhead;
 
 /// Maximum number of columns. Only the latest are shown.
 const COLUMNS_MAX: usize = 60;

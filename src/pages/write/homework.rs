@@ -1,7 +1,13 @@
 //! The homework form: a teacher customises a challenge's wording, starter program, guarantee and test scenario, and
 //! shares it as a link or an embed. The URL holds the whole task; nothing is uploaded.
 
+use faultline_platform::browser::storage::{read_session, write_session};
+use faultline_platform::navigation::{Link, Site, use_site};
+use faultline_platform::query::{self, QUERY_MAX, QueryParams};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
 use faultline_script::challenges::{CHALLENGES, Challenge, GUARANTEES, by_name};
+use faultline_ui::widgets::{button, checkbox, hint, paragraph, select};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -9,12 +15,6 @@ use super::params::{EditorParams, QUESTION_MAX, Task};
 use super::strings;
 use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
 use crate::pages::teach::packages::{CHALLENGES_QUERY, STANDARDS};
-use crate::platform::browser::storage::{read_session, write_session};
-use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::{self, QUERY_MAX, QueryParams};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::ui::widgets::{button, checkbox, hint, paragraph, select};
 
 /// The start of the sessionStorage key that holds the form's input for a task.
 const DRAFT_KEY_PREFIX: &str = "faultline.task-draft.";

@@ -2,18 +2,18 @@
 
 use std::cell::RefCell;
 
+use faultline_platform::browser::storage::{read_session, write_session};
+use faultline_platform::navigation::Site;
+use faultline_platform::query::QUERY_MAX;
+use faultline_platform::route::Route;
+use faultline_platform::{browser, embed};
+use faultline_ui::widgets::button;
 use gloo::timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::params::{EditorParams, Task};
 use super::{DEBOUNCE_MS, strings};
-use crate::platform::browser::storage::{read_session, write_session};
-use crate::platform::navigation::Site;
-use crate::platform::query::QUERY_MAX;
-use crate::platform::route::Route;
-use crate::platform::{browser, embed};
-use crate::ui::widgets::button;
 
 /// The longest query for the address bar. Many hosts reject a longer URL when the page is reloaded.
 const ADDRESS_MAX: usize = 7_500;

@@ -35,6 +35,14 @@ mod strings;
 mod versions;
 mod worker_client;
 
+use faultline_platform::embed;
+use faultline_platform::loader::{self, EDITOR_STYLES};
+use faultline_platform::navigation::use_site;
+use faultline_platform::route::Route;
+use faultline_ui::notice::{notice, query_warnings};
+use faultline_ui::viewport::use_viewport;
+use faultline_ui::widgets::{dynamic_text, paragraph, placeholder};
+use faultline_viz::fault_menu::ControlsState;
 use yew::prelude::*;
 
 use self::link::use_url_sync;
@@ -44,14 +52,6 @@ use self::run_column::use_scroll_to_counterexample;
 use self::run_view::RunView;
 use self::state::{EditorState, use_editor_state, use_reload_on_navigation, use_solved};
 use self::storage::use_other_tabs;
-use crate::platform::embed;
-use crate::platform::loader::{self, EDITOR_STYLES};
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
-use crate::ui::notice::{notice, query_warnings};
-use crate::ui::viewport::use_viewport;
-use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
-use crate::viz::fault_menu::ControlsState;
 
 /// Debounce delay after typing, in milliseconds, before the program is run and the URL is updated.
 const DEBOUNCE_MS: u32 = 300;

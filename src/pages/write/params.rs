@@ -12,11 +12,10 @@
 
 use faultline_model::prng::Fnv1a;
 use faultline_model::scenario::{Step, parse_steps, write_steps};
+use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
+use faultline_platform::query_values::step_error_message;
 use faultline_script::challenges::{CHALLENGES, Challenge, GUARANTEES, Scenario, by_name};
-
-use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
-use crate::platform::query_values::step_error_message;
-use crate::study::programs::Program;
+use faultline_study::programs::Program;
 
 const KEYS: [&str; 9] = ["c", "say", "starter", "promise", "run", "p", "language", "seed", "do"];
 /// The values of `language` and `starter_language`.
@@ -232,10 +231,10 @@ fn steps(query_params: &mut QueryParams, key: &str, challenge: &Challenge) -> Op
 #[cfg(test)]
 mod tests {
     use faultline_model::checks::Property;
+    use faultline_study::programs::{ProgramTab, SavedProgram};
+    use faultline_study::testing::FakeStorage;
 
     use super::*;
-    use crate::study::programs::{ProgramTab, SavedProgram};
-    use crate::study::progress::fault_tests::FakeStorage;
 
     #[test]
     fn query_omits_default_values() {

@@ -1,8 +1,13 @@
 //! The results panel (which checks pass and what to do next) and the navigation through the challenge sequence.
 
 use faultline_model::trace::Recording;
+use faultline_platform::embed;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
 use faultline_script::challenges::{CHALLENGES, Challenge};
 use faultline_script::transcript::Transcript;
+use faultline_study::programs::SavedProgram;
+use faultline_ui::widgets::{button, dynamic_text, paragraph, placeholder};
 use yew::prelude::*;
 
 use super::history_table::history_sentences;
@@ -10,11 +15,6 @@ use super::params::{EditorParams, Task};
 use super::run::WorkerState;
 use super::state::{EditorState, SearchState};
 use super::strings;
-use crate::platform::embed;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::programs::SavedProgram;
-use crate::ui::widgets::{button, dynamic_text, paragraph, placeholder};
 
 /// How many requests and faults of a failing run the panel lists.
 const N_SENTENCES: usize = 4;

@@ -4,6 +4,7 @@ use faultline_model::tick::Tick;
 use faultline_script::ScriptError;
 use faultline_script::rpc::{Request, Response, encode_request};
 use faultline_script::transcript::Transcript;
+use faultline_viz::playback::{Playhead, use_playhead};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -12,7 +13,6 @@ use super::params::EditorParams;
 use super::run_view::ProgramRun;
 use super::state::EditorState;
 use super::worker_client::{OnResponse, ScriptWorker};
-use crate::viz::playback::{Playhead, use_playhead};
 
 /// State updated from the worker's responses.
 #[derive(Clone)]

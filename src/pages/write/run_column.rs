@@ -1,5 +1,9 @@
 //! The page's second column: the run, and what can be done with it. On narrow screens it is below the editor.
 
+use faultline_platform::navigation::Site;
+use faultline_platform::{browser, embed};
+use faultline_ui::widgets::{button, dynamic_text, placeholder};
+use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
 use super::homework::Homework;
@@ -7,10 +11,6 @@ use super::link::copy_link_button;
 use super::run_view::RunView;
 use super::state::{EditorState, SearchState};
 use super::{edits, strings};
-use crate::platform::navigation::Site;
-use crate::platform::{browser, embed};
-use crate::ui::widgets::{button, dynamic_text, placeholder};
-use crate::viz::playback::Playhead;
 
 /// DOM id of the run view.
 const RUN_VIEW_ID: &str = "what-happens";

@@ -2,32 +2,32 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::sim::panels::forked;
+use faultline_lab_kit::sim::strings::ACTIONS;
 use faultline_model::history::Command;
 use faultline_model::scenario::{Action, Step, ms};
 use faultline_model::tick::Tick;
 use faultline_model::trace::{Event, EventKind, Recording};
+use faultline_platform::query_values::parse_builtin;
 use faultline_script::challenges::Challenge;
 use faultline_script::transcript::Transcript;
+use faultline_ui::widgets::{button, dynamic_text, placeholder};
+use faultline_viz::captions::with_display_names;
+use faultline_viz::cluster::canvas::Press;
+use faultline_viz::cluster::recorded::RecordedCluster;
+use faultline_viz::cluster::recorded::view::RecordedView;
+use faultline_viz::cluster::view_model::Participant;
+use faultline_viz::fault_menu::{
+    ClientOpButton, ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls,
+};
+use faultline_viz::message_style::{MessageStyle, Shape};
+use faultline_viz::playback::Playhead;
+use faultline_viz::playback::controls::{caption, playback_controls};
+use faultline_viz::playback::trace_index::TraceIndex;
 use yew::prelude::*;
 
 use super::history_table::{history_sentences, history_table};
 use super::strings;
-use crate::lab_kit::sim::panels::forked;
-use crate::lab_kit::sim::strings::ACTIONS;
-use crate::platform::query_values::parse_builtin;
-use crate::ui::widgets::{button, dynamic_text, placeholder};
-use crate::viz::captions::with_display_names;
-use crate::viz::cluster::canvas::Press;
-use crate::viz::cluster::recorded::RecordedCluster;
-use crate::viz::cluster::recorded::view::RecordedView;
-use crate::viz::cluster::view_model::Participant;
-use crate::viz::fault_menu::{
-    ClientOpButton, ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls,
-};
-use crate::viz::message_style::{MessageStyle, Shape};
-use crate::viz::playback::Playhead;
-use crate::viz::playback::controls::{caption, playback_controls};
-use crate::viz::playback::trace_index::TraceIndex;
 
 /// Message kinds that scripted servers exchange.
 const KINDS: &[MessageStyle] = &[

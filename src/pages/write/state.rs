@@ -2,8 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_platform::embed;
+use faultline_platform::navigation::Site;
+use faultline_platform::query::QueryWarning;
 use faultline_script::challenges::Scenario;
 use faultline_script::search::SearchResult;
+use faultline_study::programs::{Program, SavedProgram};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -11,10 +15,6 @@ use super::link::is_address_outdated;
 use super::params::EditorParams;
 use super::storage::{TaskStore, load_all};
 use super::worker_client::ScriptWorker;
-use crate::platform::embed;
-use crate::platform::navigation::Site;
-use crate::platform::query::QueryWarning;
-use crate::study::programs::{Program, SavedProgram};
 
 /// The page's initial state, from the URL and localStorage.
 pub struct InitialState {

@@ -2,18 +2,18 @@
 
 use std::cell::{Cell, RefCell};
 
+use faultline_platform::browser::IS_BROWSER;
+use faultline_platform::browser::storage::StorageError;
+use faultline_platform::embed;
 use faultline_script::challenges::CHALLENGES;
+use faultline_study::programs::{Program, ProgramTab, SavedProgram};
+use faultline_study::progress::backup_reminder::WorkStorage;
+use faultline_study::progress::storage::Storage;
+use faultline_study::progress::storage_events::use_storage_listener;
 use yew::prelude::*;
 
 use super::params::Task;
 use super::strings;
-use crate::platform::browser::IS_BROWSER;
-use crate::platform::browser::storage::StorageError;
-use crate::platform::embed;
-use crate::study::programs::{Program, ProgramTab, SavedProgram};
-use crate::study::progress::backup_reminder::WorkStorage;
-use crate::study::progress::storage::Storage;
-use crate::study::progress::storage_events::use_storage_listener;
 
 /// The storage of a prerendered page, and of an embed whose host has not enabled it.
 struct NoStorage;

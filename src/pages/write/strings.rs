@@ -1,9 +1,8 @@
 //! UI strings of the protocol editor.
 
+use faultline_platform::format::format_thousands;
 use faultline_script::search::{SearchMethod, SearchResult};
-
-use crate::ui::format::format_thousands;
-use crate::viz::captions::with_display_names;
+use faultline_viz::captions::with_display_names;
 
 pub const CHALLENGES: &str = "Challenges";
 pub const SOLVED: &str = "solved";

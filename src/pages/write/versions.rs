@@ -1,10 +1,10 @@
 //! The list of a task's other versions: programs from another tab, a link or a backup that differ from the current one.
 
+use faultline_study::programs::Program;
+use faultline_ui::widgets::{button, dynamic_text, hint, placeholder};
 use yew::prelude::*;
 
 use super::strings;
-use crate::study::programs::Program;
-use crate::ui::widgets::{button, dynamic_text, hint, placeholder};
 
 /// Renders each version with its text, and the buttons that open and delete it.
 pub fn other_versions(versions: &[Program], on_open: &Callback<Program>, on_delete: &Callback<Program>) -> Html {

@@ -6,12 +6,11 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_platform::jobs::web_worker::{self, WebWorker};
 use faultline_script::rpc::Response;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsValue;
 use yew::Callback;
-
-use crate::platform::jobs::web_worker::{self, WebWorker};
 
 /// Path of the worker script, relative to the wasm bundle's folder.
 const SCRIPT: &str = "worker/worker.js";

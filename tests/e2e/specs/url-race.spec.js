@@ -5,7 +5,7 @@ import { expect, parameter, STILL, test } from "../support/faultline.js";
 // Not in a warm app, because the replaced timers would outlast the test.
 test.use(STILL);
 
-/** `URL_DEBOUNCE_MS` in src/lab_kit/page_state/address_bar.rs. */
+/** `URL_DEBOUNCE_MS` in crates/lab-kit/src/page_state/address_bar.rs. */
 const DEBOUNCE_MS = 300;
 
 test("a URL write that is due during a navigation does not undo it", async ({ page }) => {

@@ -22,6 +22,6 @@ const DEFAULTS = {
 
 /** Returns the defaults, overridden by the `checks.json` in the lab's folder if there is one. */
 export function labChecks(id) {
-  const file = new URL(`../../../src/labs/${id}/checks.json`, import.meta.url);
+  const file = new URL(`../../../labs/${id}/checks.json`, import.meta.url);
   return { ...DEFAULTS, ...(existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {}) };
 }

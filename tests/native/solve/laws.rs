@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use faultline::content::SHEETS;
 use faultline::labs;
 use faultline::pages::solve::exercises;
-use faultline::study::problem::marking::{PartVerdict, judge};
-use faultline::study::problem::{Equation, Expected, Figure, KINDS};
-use faultline::study::question::Response;
-use faultline::study::solve::{Solution, Worksheet, catalogue};
+use faultline_platform::content::SHEETS;
+use faultline_study::problem::marking::{PartVerdict, judge};
+use faultline_study::problem::{Equation, Expected, Figure, KINDS};
+use faultline_study::question::Response;
+use faultline_study::solve::{Solution, Worksheet, catalogue};
 
 use super::arithmetic::{evaluate, leading_number};
 use super::{generate, sheet};

@@ -11,8 +11,8 @@ mod notation;
 mod oracles;
 
 use faultline::pages::solve::exercises;
-use faultline::platform::query::encode_query;
-use faultline::study::solve::{Solution, Worksheet};
+use faultline_platform::query::encode_query;
+use faultline_study::solve::{Solution, Worksheet};
 
 /// Opens a sheet with a plain query.
 fn sheet(kind: &str, query: &str) -> Worksheet {

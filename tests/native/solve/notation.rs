@@ -1,7 +1,7 @@
 //! A given is read as it is meant, or questioned. It is never read as something else.
 
 use faultline::labs;
-use faultline::platform::query;
+use faultline_platform::query;
 
 use super::{answers, sheet};
 

@@ -24,8 +24,8 @@ fn probability(ups: &[f64], works: impl Fn(u32) -> bool) -> f64 {
 
 /// Returns whether a typed list of sets is marked right for the `nth` answer.
 fn accepts(kind: &str, query: &str, nth: usize, sets: String) -> bool {
-    use faultline::study::problem::marking::{PartVerdict, judge};
-    judge(&solve(kind, query).answers[nth].expected, &faultline::study::question::Response::Text(sets))
+    use faultline_study::problem::marking::{PartVerdict, judge};
+    judge(&solve(kind, query).answers[nth].expected, &faultline_study::question::Response::Text(sets))
         == PartVerdict::Right
 }
 

@@ -220,6 +220,6 @@ mod tests {
             let line = text.lines().find(|line| line.contains("const STEPS: &str")).expect("the file defines STEPS");
             line.split('"').nth(1).map(String::from).expect("STEPS is a string literal")
         };
-        assert_eq!(steps("xtask/model-bench/src/bin/default_run.rs"), steps("src/labs/quorum/settings/mod.rs"));
+        assert_eq!(steps("xtask/model-bench/src/bin/default_run.rs"), steps("labs/quorum/src/settings/mod.rs"));
     }
 }

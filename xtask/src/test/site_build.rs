@@ -73,7 +73,7 @@ impl SiteBuilds {
         background::spawn(name, move || {
             setup::prepare_build(site.mode)?;
             setup::ensure(test_tools)?;
-            wasm::build(&work, site.mode, None)?;
+            wasm::build(&work, site.mode)?;
             native_tools.recv().context("the test run ended")?;
             build::assemble(&site, &work)
         })

@@ -156,12 +156,13 @@ fn prometheus_tests(_: &mut TestRun) -> Result<()> {
 
 /// Compiles the tests first, so that the sites can be prerendered while the tests run.
 fn native_tests(run: &mut TestRun) -> Result<()> {
+    if let Some(lab) = &run.options.lab {
+        return one_lab::native_tests(lab);
+    }
+
     cargo("compiling the native tests", "test --workspace --no-run")?;
     run.sites.compile_native_tools()?;
-    match &run.options.lab {
-        Some(lab) => one_lab::native_tests(lab),
-        None => cargo("the native tests", "test --workspace"),
-    }
+    cargo("the native tests", "test --workspace")
 }
 
 fn smoke_tests(run: &mut TestRun) -> Result<()> {

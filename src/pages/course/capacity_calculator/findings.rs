@@ -1,16 +1,15 @@
 //! Puts an [`Assessment`] into words: one finding each for capacity, latency, outages and the database, and a verdict.
 
+use faultline_lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
 use faultline_model::maths::capacity::{Balancing, Fleet, Method, OutageResult, Service};
 use faultline_model::tick::Tick;
+use faultline_platform::format::{exact_duration, exact_percent, format_thousands};
 
 use super::assessment::Assessment;
 use super::form::policy_names;
 use super::lab_links::{self, LabLink};
 use super::recommendations::limits;
 use super::rounding::{self, duration, duration_against, percent_against};
-use crate::lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
-use crate::ui::format::exact_percent;
-use crate::ui::format::{exact_duration, format_thousands};
 
 /// Database utilisation, in per cent, above which it has too little headroom.
 const DATABASE_UTILISATION_MAX: u64 = 85;

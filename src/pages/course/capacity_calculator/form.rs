@@ -2,14 +2,13 @@
 
 use faultline_model::maths::capacity::{Balancing, Fleet, Service};
 use faultline_model::tick::Tick;
+use faultline_platform::format::from_millionths;
+use faultline_platform::number::Quantity;
+use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
+use faultline_platform::query_values::{Choices, choice_name, parse_choice, take_choice};
+use faultline_ui::inline_input::InlineInput;
+use faultline_ui::widgets::select;
 use yew::prelude::*;
-
-use crate::platform::number::Quantity;
-use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
-use crate::platform::query_values::{Choices, choice_name, parse_choice, take_choice};
-use crate::ui::format::from_millionths;
-use crate::ui::inline_input::InlineInput;
-use crate::ui::widgets::select;
 
 /// Default inputs. A link without `workers` or `balancing` has always meant one worker and a shared queue.
 pub const EXAMPLE: Fleet = Fleet::new(Service {

@@ -1,11 +1,10 @@
 //! Links that reproduce a result in a lab. A lab is linked only if it accepts exactly these numbers.
 
+use faultline_lab_kit::sections::prometheus_rules::percent;
+use faultline_lab_kit::settings::service_inputs::LOAD_RANGE;
 use faultline_model::maths::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, SERVERS_MAX, Service};
 use faultline_model::tick::Tick;
-
-use crate::lab_kit::sections::prometheus_rules::percent;
-use crate::lab_kit::settings::service_inputs::LOAD_RANGE;
-use crate::ui::format::format_thousands;
+use faultline_platform::format::format_thousands;
 
 // The labs' limits. A test opens the links at each of them.
 const TIMEOUTS: std::ops::RangeInclusive<Tick> = Tick::from_millis(10)..=Tick::from_secs(30);

@@ -10,21 +10,21 @@ mod lab_links;
 mod recommendations;
 mod rounding;
 
+use faultline_lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
 use faultline_model::maths::capacity::Fleet;
+use faultline_platform::format::format_thousands;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::route::Route;
+use faultline_ui::notice::query_warnings;
+use faultline_ui::widgets::{dynamic_text, placeholder};
+use faultline_viz::avatar::{Expression, avatar};
 use yew::prelude::*;
 
 use self::assessment::Assessment;
 use self::findings::{Finding, Severity};
 use self::form::Edit;
 use self::lab_links::LabLink;
-use crate::lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
 use crate::pages::common::query_state::use_query_state;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::route::Route;
-use crate::ui::format::format_thousands;
-use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{dynamic_text, placeholder};
-use crate::viz::avatar::{Expression, avatar};
 
 /// Maximum number of server icons. Above it, each icon represents a group of servers.
 const SERVER_ICONS_MAX: u32 = 40;

@@ -1,6 +1,12 @@
 //! The calculator's recommendations, and its comparison of load-balancing policies.
 
+use faultline_lab_kit::sections::prometheus_rules::{self, BLIND_SPOT};
+use faultline_lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
 use faultline_model::maths::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, OutageResult};
+use faultline_platform::browser;
+use faultline_platform::format::{exact_percent, format_thousands};
+use faultline_ui::table::{head, row, table};
+use faultline_ui::widgets::{button, dynamic_text};
 use yew::prelude::*;
 
 use super::assessment::{Assessment, PolicyResult};
@@ -8,13 +14,6 @@ use super::findings::{database_advice, recovery};
 use super::form::policy_names;
 use super::rounding::{duration, duration_against, percent_against};
 use super::{lab_links, link_view};
-use crate::lab_kit::sections::prometheus_rules::{self, BLIND_SPOT};
-use crate::lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
-use crate::platform::browser;
-use crate::ui::format::exact_percent;
-use crate::ui::format::format_thousands;
-use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, dynamic_text};
 
 /// Names the limits that help a service to recover from an outage. Clients that never retry need no retry budget.
 pub fn limits(fleet: &Fleet) -> String {

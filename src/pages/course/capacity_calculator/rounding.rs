@@ -1,8 +1,7 @@
 //! Rounds estimates to the precision that they justify, without moving them across the limit that a verdict names.
 
 use faultline_model::tick::Tick;
-
-use crate::ui::format::{exact_duration, exact_percent, fixed, format_thousands};
+use faultline_platform::format::{exact_duration, exact_percent, fixed, format_thousands};
 
 /// Rounds up to two significant digits, but not past `limit`.
 fn round_up(value: u64, limit: u64) -> u64 {

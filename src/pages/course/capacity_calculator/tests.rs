@@ -1,11 +1,11 @@
 use faultline_model::job;
 use faultline_model::retry_storm::ServiceJob;
 use faultline_model::tick::Tick;
+use faultline_platform::query::QueryWarning;
 
 use super::form::{EXAMPLE, from_query, to_query};
 use super::*;
 use crate::labs;
-use crate::platform::query::QueryWarning;
 
 fn assess(query: &str) -> Assessment {
     let (fleet, warnings) = from_query(query);

@@ -3,18 +3,18 @@
 use std::rc::Rc;
 
 use faultline_model::tick::Tick;
-use yew::prelude::*;
-
-use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS, TIMEOUT};
-use crate::ui::memo::memo;
-use crate::viz::cluster::draw::{self, card};
-use crate::viz::cluster::layout::{ClusterLayout, LinkCurve, RING_RADIUS};
-use crate::viz::cluster::snapshot::ClusterSnapshot;
-use crate::viz::cluster::view_model::{
+use faultline_ui::memo::memo;
+use faultline_viz::cluster::draw::{self, card};
+use faultline_viz::cluster::layout::{ClusterLayout, LinkCurve, RING_RADIUS};
+use faultline_viz::cluster::snapshot::ClusterSnapshot;
+use faultline_viz::cluster::view_model::{
     Expression, MessageGlyph, MessageHop, Panel, Participant, Quorums, SecondLine, ServerView, Speech, ValueCard,
     ValueStyle,
 };
-use crate::viz::shapes::{bezier_point, coord, translate, view_box};
+use faultline_viz::shapes::{bezier_point, coord, translate, view_box};
+use yew::prelude::*;
+
+use super::scenario::{Client, DemoRun, DemoSettings, Hop, MessageKind, SERVERS, TIMEOUT};
 
 /// The link that the visitor cuts.
 const CUT_LINK: (Participant, Participant) = (Participant::Client(0), Participant::Server(SERVERS - 1));

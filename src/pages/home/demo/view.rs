@@ -2,13 +2,13 @@
 //! run.
 
 use faultline_model::tick::Tick;
+use faultline_platform::content;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_viz::playback::{PlaySegment, Playhead, animated, use_clip};
 use yew::prelude::*;
 
-use crate::content;
 use crate::pages::home::demo::{DemoRun, DemoSettings, demo_view};
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::viz::playback::{PlaySegment, Playhead, animated, use_clip};
 
 /// How long before Ben's read the last step starts playing.
 const READ_LEAD_IN: Tick = Tick::from_millis(2);

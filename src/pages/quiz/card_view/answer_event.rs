@@ -1,10 +1,8 @@
 //! The `answer` message that an embedded card posts to its host page. Nothing is sent outside an iframe.
 
+use faultline_platform::{content, embed};
+use faultline_study::progress::{AnswerMode, Rating};
 use wasm_bindgen::JsValue;
-
-use crate::content;
-use crate::platform::embed;
-use crate::study::progress::{AnswerMode, Rating};
 
 /// An answer to a card, as reported to the host page. All texts are plain.
 pub struct AnswerEvent<'a> {

@@ -1,14 +1,14 @@
 //! Renders the controls of an open question: its choices, its steps or its number field.
 
+use faultline_platform::content::Inline;
+use faultline_study::question::{Question, QuestionKind, Response};
+use faultline_study::shuffle::moved;
+use faultline_ui::rich_text::definition;
 use yew::prelude::*;
 
 use super::numeric::NumberField;
 use super::ordering::Steps;
 use super::{displayed, letter};
-use crate::content::Inline;
-use crate::study::question::{Question, QuestionKind, Response};
-use crate::study::shuffle::moved;
-use crate::ui::rich_text::definition;
 
 /// An open question with the response so far.
 pub struct AnswerControls<'a> {

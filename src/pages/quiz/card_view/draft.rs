@@ -1,9 +1,8 @@
 //! Keeps what has been typed or sorted on the latest card, so that a look at the lesson or a reload does not lose it.
 
+use faultline_platform::browser::{self, storage};
+use faultline_platform::embed;
 use yew::prelude::*;
-
-use crate::platform::browser::{self, storage};
-use crate::platform::embed;
 
 const KEY: &str = "faultline.round.draft";
 

@@ -4,13 +4,12 @@
 //! Enter and Space also apply while the focus is on no control at all. Letters and digits need the focus in the card,
 //! because speech input and screen readers use them too (WCAG 2.1.4).
 
+use faultline_platform::browser;
+use faultline_platform::content::{Card, CardKind};
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-use crate::content::{Card, CardKind};
-use crate::platform::browser;
 
 /// Listens for the shortcuts. The page does this and not each card, so that no key is lost between two cards.
 #[hook]

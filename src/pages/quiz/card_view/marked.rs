@@ -1,15 +1,15 @@
 //! Renders a marked answer and its explanation. Marks are in words, never in colour alone.
 
+use faultline_platform::content::{Card, Distractor, Unit, feedback_for, plain};
+use faultline_study::practice::{NumberVerdict, NumericQuestion};
+use faultline_study::question::{Question, QuestionKind, Response};
+use faultline_ui::evidence_link::run_link;
+use faultline_ui::rich_text::{definition, rich_text};
+use faultline_ui::widgets::placeholder;
 use yew::prelude::*;
 
 use super::ordering::ordering_result;
 use super::{displayed, explanation, letter};
-use crate::content::{Card, Distractor, Unit, feedback_for, plain};
-use crate::study::practice::{NumberVerdict, NumericQuestion};
-use crate::study::question::{Question, QuestionKind, Response};
-use crate::ui::evidence_link::run_link;
-use crate::ui::rich_text::{definition, rich_text};
-use crate::ui::widgets::placeholder;
 
 /// Renders the marked response, the explanation, and the correction of a wrong choice.
 pub fn marked_answer(question: &Question, response: Option<&Response>) -> Html {

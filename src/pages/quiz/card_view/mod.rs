@@ -17,6 +17,10 @@ mod stage;
 mod text;
 mod timeline;
 
+use faultline_platform::content::{self, Card, CardKind, Inline, TextBundle, feedback_for};
+use faultline_platform::loader::use_text_bundles;
+use faultline_study::practice::NumericQuestion;
+use faultline_ui::rich_text::{definition, definitions, rich_text};
 use yew::prelude::*;
 
 pub use self::controls::{AnswerControls, answer_controls, choice_button};
@@ -25,10 +29,6 @@ pub use self::keyboard::{key_hint, use_card_keys};
 pub use self::marked::{answer_rows, marked_answer};
 pub use self::numeric::NumberField;
 pub use self::practice::PracticeCard;
-use crate::content::{self, Card, CardKind, Inline, TextBundle, feedback_for};
-use crate::platform::loader::use_text_bundles;
-use crate::study::practice::NumericQuestion;
-use crate::ui::rich_text::{definition, definitions, rich_text};
 
 /// How much a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

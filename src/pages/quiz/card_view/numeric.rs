@@ -1,11 +1,10 @@
 //! The field for a numeric answer.
 
+use faultline_platform::content::Unit;
+use faultline_study::practice::answer;
+use faultline_ui::widgets::{dynamic_text, placeholder};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-use crate::content::Unit;
-use crate::study::practice::answer;
-use crate::ui::widgets::{dynamic_text, placeholder};
 
 /// The field, with a hint above it and a note below.
 pub struct NumberField<'a> {

@@ -1,11 +1,10 @@
 //! The steps of an ordering card, before and after they are marked.
 
+use faultline_platform::content::{Inline, plain};
+use faultline_ui::rich_text::definition;
+use faultline_ui::sortable_list::sortable_list;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
-
-use crate::content::{Inline, plain};
-use crate::ui::rich_text::definition;
-use crate::ui::sortable_list::sortable_list;
-use crate::ui::widgets::dynamic_text;
 
 #[derive(Properties, PartialEq)]
 pub struct StepsProps {

@@ -4,18 +4,19 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::clip::{RunClip, pause_time};
+use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_model::tick::Tick;
+use faultline_platform::content::{Evidence, Picture};
+use faultline_platform::{loader, query};
+use faultline_ui::lazy::{Fetch, use_lazy_fn};
+use faultline_ui::viewport::{Viewport, use_viewport};
+use faultline_ui::widgets::dynamic_text;
+use faultline_viz::playback::{PlaySegment, Playhead, animated, use_clip};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::content::{Evidence, Picture};
-use crate::lab_kit::clip::{RunClip, pause_time};
-use crate::labs::{self, StaticViewProps};
-use crate::platform::{loader, query};
-use crate::ui::lazy::{Fetch, use_lazy_fn};
-use crate::ui::viewport::{Viewport, use_viewport};
-use crate::ui::widgets::dynamic_text;
-use crate::viz::playback::{PlaySegment, Playhead, animated, use_clip};
+use crate::labs;
 
 /// The length of one gap between events on the playhead's own clock.
 const GAP: u64 = 1_000_000;

@@ -1,20 +1,20 @@
 //! A card that is marked as soon as it is answered: by the page if it can, and otherwise by the student.
 
+use faultline_platform::content::{Card, CardKind, Distractor, Unit, plain};
+use faultline_platform::format::format_interval;
+use faultline_platform::{browser, embed};
+use faultline_study::practice::NumberVerdict;
+use faultline_study::progress::{AnswerMode, Progress, Rating, Review, use_progress};
+use faultline_study::question::{AnswerText, Question, QuestionKind, Response};
+use faultline_study::round::Answer;
+use faultline_study::scheduler::Schedule;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::answer_event::AnswerEvent;
 use super::draft::use_draft;
 use super::recall::{self, Ratings};
 use super::{AnswerControls, CardFrame, CardPhase, answer_controls, marked, marked_answer, use_glossary};
-use crate::content::{Card, CardKind, Distractor, Unit, plain};
-use crate::platform::{browser, embed};
-use crate::study::practice::NumberVerdict;
-use crate::study::progress::{AnswerMode, Progress, Rating, Review, use_progress};
-use crate::study::question::{AnswerText, Question, QuestionKind, Response};
-use crate::study::round::Answer;
-use crate::study::scheduler::Schedule;
-use crate::ui::format::format_interval;
-use crate::ui::widgets::dynamic_text;
 
 #[derive(Properties, PartialEq)]
 pub struct PracticeCardProps {

@@ -1,14 +1,14 @@
 //! Renders a recall card, which the student marks: notes, the model answer as points to tick, and the ratings.
 
+use faultline_platform::content::{Card, Inline};
+use faultline_platform::format::format_interval;
+use faultline_study::progress::Rating;
+use faultline_ui::rich_text::{definition, rich_text};
+use faultline_ui::widgets::dynamic_text;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::{letter, text};
-use crate::content::{Card, Inline};
-use crate::study::progress::Rating;
-use crate::ui::format::format_interval;
-use crate::ui::rich_text::{definition, rich_text};
-use crate::ui::widgets::dynamic_text;
 
 pub fn notes_field(notes: &str, on_type: &Callback<String>) -> Html {
     let oninput = on_type.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());

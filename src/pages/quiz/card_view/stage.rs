@@ -3,20 +3,20 @@
 //! A run is drawn before the answer only if the card says where it is safe to pause (see [`Picture`]), so a new card
 //! cannot give its answer away by accident.
 //!
-//! [`Picture`]: crate::content::Picture
+//! [`Picture`]: faultline_platform::content::Picture
 
+use faultline_platform::content::{self, Card, Evidence, Inline, plain};
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query;
+use faultline_platform::route::{Route, section_query};
+use faultline_ui::lazy::use_lazy;
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::placeholder;
 use yew::prelude::*;
 
 use super::player::{self, RunProps};
 use super::{CardPhase, timeline};
-use crate::content::{self, Card, Evidence, Inline, plain};
 use crate::pages::labs::card_origin;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query;
-use crate::platform::route::Route;
-use crate::platform::route::section_query;
-use crate::ui::lazy::{lazy_view, use_lazy};
-use crate::ui::widgets::placeholder;
 
 lazy_view! { static PLAYER: RunProps = studying_player::studying_player(player::render); }
 

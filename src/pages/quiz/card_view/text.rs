@@ -1,6 +1,6 @@
 //! Splits a card's texts into sentences, keeps its formulas on one line, and links its glossary term. Pure.
 
-use crate::content::{Inline, Target, Term, plain};
+use faultline_platform::content::{Inline, Target, Term, plain};
 
 /// A shorter sentence, such as "Yes.", is not a point of its own.
 const POINT_CHARS_MIN: usize = 20;
@@ -137,8 +137,9 @@ fn find_word(text: &str, name: &str) -> Option<(usize, usize)> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::content::{self, TextBundle};
+
     use super::*;
-    use crate::content::{self, TextBundle};
 
     fn text(source: &str) -> Vec<Inline> {
         vec![Inline::Text(source.to_owned())]

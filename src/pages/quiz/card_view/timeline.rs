@@ -1,8 +1,7 @@
 //! Draws the history that a question describes, with one bar for each operation.
 
+use faultline_platform::content::TimedOperation;
 use yew::prelude::*;
-
-use crate::content::TimedOperation;
 
 /// The plot's left edge and width, and the height of a row, in SVG units.
 const LEFT: u32 = 24;

@@ -2,22 +2,22 @@
 //!
 //! `?set=new` and `?set=mistakes` choose the latter two, and `?topic=quorums` limits any of them to one topic.
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Topic};
+use faultline_platform::format::{format_interval, pluralise};
+use faultline_platform::navigation::{Link, Location, use_site};
+use faultline_platform::query::{self, QueryParams, QueryWarning};
+use faultline_platform::query_values::{Choices, choice_name, take_choice};
+use faultline_platform::route::Route;
+use faultline_study::progress::{Mastery, Progress, use_progress};
+use faultline_study::round::ROUND_LENGTH;
+use faultline_study::scheduler::LocalTime;
+use faultline_ui::notice::query_warnings;
 use yew::prelude::*;
 
 use super::header::round_header;
 use super::{Ending, RoundKind, RoundPlayer, SUMMARY, use_round};
-use crate::content::{self, Topic};
 use crate::pages::quiz::due::{StudyScope, use_study_scope};
-use crate::platform::browser;
-use crate::platform::navigation::{Link, Location, use_site};
-use crate::platform::query::{self, QueryParams, QueryWarning};
-use crate::platform::query_values::{Choices, choice_name, take_choice};
-use crate::platform::route::Route;
-use crate::study::progress::{Mastery, Progress, use_progress};
-use crate::study::round::ROUND_LENGTH;
-use crate::study::scheduler::LocalTime;
-use crate::ui::format::{format_interval, pluralise};
-use crate::ui::notice::query_warnings;
 
 /// Which of the student's cards a round asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,8 +1,7 @@
 //! The header of a round, with its progress line.
 
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
-
-use crate::ui::widgets::dynamic_text;
 
 /// A card's state on the progress line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,12 +1,11 @@
 //! What the interview questions add to their cards: the interviewer's question, and a sheet of all model answers.
 
+use faultline_platform::browser;
+use faultline_platform::content::{InterviewQuestion, Texts};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_ui::rich_text::rich_text;
 use yew::prelude::*;
-
-use crate::content::{InterviewQuestion, Texts};
-use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::ui::rich_text::rich_text;
 
 /// The query that opens the answer sheet.
 const SHEET_QUERY: &str = "page=answers";

@@ -4,24 +4,24 @@
 //! `?page=summary` ends that card's round, or the last one. `?deck=week-3` opens a deck of this browser, `?round=quorum`
 //! the five cards that follow that lab's story, and `?cards=a,b,c` the cards with these ids, in that order.
 
+use faultline_platform::content::{self, ListEntry, TextBundle, Texts, Topic};
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::QueryParams;
+use faultline_platform::route::Route;
+use faultline_platform::{browser, embed};
+use faultline_study::decks;
+use faultline_study::progress::{self, Mastery, ProgressHandle, use_progress};
+use faultline_study::round::round_around;
+use faultline_ui::notice::query_warnings;
+use faultline_ui::widgets::client_only;
 use yew::prelude::*;
 
 use super::interview::{self, AnswerSheet};
 use super::selection::{ANSWERS, CardSelection};
 use super::topic_list::TopicList;
 use super::{RoundKind, RoundPlayer, SUMMARY, use_round};
-use crate::content::{self, ListEntry, TextBundle, Texts, Topic};
 use crate::pages::quiz::deck_topics::use_deck_topics;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::QueryParams;
-use crate::platform::route::Route;
-use crate::platform::{browser, embed};
-use crate::study::decks;
-use crate::study::progress::{self, Mastery, ProgressHandle, use_progress};
-use crate::study::round::round_around;
-use crate::ui::notice::query_warnings;
-use crate::ui::widgets::client_only;
 
 #[derive(Properties, PartialEq)]
 pub struct CardListProps {

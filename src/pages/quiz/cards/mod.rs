@@ -12,6 +12,13 @@ mod state;
 mod summary;
 mod topic_list;
 
+use faultline_platform::content::{self, Topic};
+use faultline_platform::navigation::use_site;
+use faultline_platform::query;
+use faultline_platform::route::{REVISION_SHEET_QUERY, Route};
+use faultline_study::decks;
+use faultline_ui::lazy::use_lazy_if;
+use faultline_ui::lazy_view;
 use yew::prelude::*;
 
 pub use self::daily::{DailyCards, DailySet};
@@ -20,12 +27,6 @@ pub use self::list::CardList;
 pub use self::player::{RoundKind, RoundPlayer};
 pub use self::state::{RoundHandle, use_round};
 pub use self::summary::Ending;
-use crate::content::{self, Topic};
-use crate::platform::navigation::use_site;
-use crate::platform::query;
-use crate::platform::route::{REVISION_SHEET_QUERY, Route};
-use crate::study::decks;
-use crate::ui::lazy::{lazy_view, use_lazy_if};
 
 /// The value of `page=` that shows the summary of a round.
 pub const SUMMARY: &str = "summary";

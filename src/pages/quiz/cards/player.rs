@@ -1,18 +1,18 @@
 //! Asks the cards of a round one at a time, saves the answers, and ends with a summary.
 
+use faultline_platform::content::{self, Card, TextBundle};
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::{browser, embed};
+use faultline_study::practice::unrepeated_seed;
+use faultline_study::progress::{AnswerMode, ProgressHandle, Review, activity, use_progress};
+use faultline_study::round::{Answer, Round};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::header::{ProgressMark, round_header};
 use super::state::RoundHandle;
 use super::summary::{Ending, summary};
-use crate::content::{self, Card, TextBundle};
 use crate::pages::quiz::card_view::{PracticeCard, key_hint, use_card_keys, use_glossary};
-use crate::platform::loader::use_text_bundles;
-use crate::platform::{browser, embed};
-use crate::study::practice::unrepeated_seed;
-use crate::study::progress::{AnswerMode, ProgressHandle, Review, activity, use_progress};
-use crate::study::round::{Answer, Round};
-use crate::ui::widgets::dynamic_text;
 
 /// What a round asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

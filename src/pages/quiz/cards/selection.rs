@@ -2,19 +2,19 @@
 
 use std::ops::Range;
 
+use faultline_lab_kit::next_link::{after_story_link, next_link};
+use faultline_platform::content::{self, Lab, ListEntry};
+use faultline_platform::embed;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Location};
+use faultline_platform::query::{self, QueryParams, QueryWarning};
+use faultline_platform::route::{CHOSEN_KEY, REVISION_SHEET_QUERY, ROUND_KEY, Route};
+use faultline_study::progress::{Mastery, Progress};
+use faultline_study::round::{ROUND_LENGTH, round_around};
 use yew::prelude::*;
 
 use super::topic_list::TopicList;
 use super::{Ending, SUMMARY, card_query, interview};
-use crate::content::{self, Lab, ListEntry};
-use crate::platform::embed;
-use crate::platform::navigation::{Link, Location};
-use crate::platform::query::{self, QueryParams, QueryWarning};
-use crate::platform::route::{CHOSEN_KEY, REVISION_SHEET_QUERY, ROUND_KEY, Route};
-use crate::study::progress::{Mastery, Progress};
-use crate::study::round::{ROUND_LENGTH, round_around};
-use crate::ui::format::pluralise;
-use crate::ui::next_link::{after_story_link, next_link};
 
 /// The value of `page=` that shows the interview's answer sheet.
 pub const ANSWERS: &str = "answers";

@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_platform::browser::{self, storage};
+use faultline_platform::navigation::{NavigationKind, use_site};
+use faultline_study::round::Round;
 use yew::prelude::*;
 
 use crate::pages::quiz::card_view::{is_session_kept, kept_draft};
-use crate::platform::browser::{self, storage};
-use crate::platform::navigation::{NavigationKind, use_site};
-use crate::study::round::Round;
 
 /// Returns the storage key for a round. Each page has its own, so looking a card up does not end the day's round.
 fn storage_key(round_key: &str) -> String {

@@ -1,13 +1,12 @@
 //! The end of a round: the score, the terms to take away, a retry and the next step.
 
+use faultline_platform::content::{self, Term};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::round::Round;
+use faultline_ui::rich_text::definition;
+use faultline_ui::widgets::placeholder;
 use yew::prelude::*;
-
-use crate::content::{self, Term};
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::round::Round;
-use crate::ui::rich_text::definition;
-use crate::ui::widgets::placeholder;
 
 const TERMS_MAX: usize = 7;
 

@@ -1,6 +1,6 @@
 //! Chooses which of a topic's cards a URL opens: the essential ones, unless it names another.
 
-use crate::content::{self, ListEntry, TextBundle, Topic};
+use faultline_platform::content::{self, ListEntry, TextBundle, Topic};
 
 /// The cards of one tier of a topic.
 #[derive(Clone, Copy, PartialEq)]

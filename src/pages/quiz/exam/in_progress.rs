@@ -1,5 +1,12 @@
 //! The exam in progress: the card player without marking, with a clock and free navigation.
 
+use faultline_platform::browser;
+use faultline_study::exam::{Change, ExamTask, Item, ProblemPart, ShownAnswer, Sitting, format_duration};
+use faultline_study::problem::LETTERS;
+use faultline_study::question::{Question, QuestionKind, Response};
+use faultline_ui::dialog::Dialog;
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::{checkbox, dynamic_text, hint, placeholder};
 use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
@@ -7,13 +14,6 @@ use super::other_attempts::leave_attempt;
 use super::part_view::{PartFrame, part_controls};
 use super::storage::AttemptHandle;
 use crate::pages::quiz::card_view::{AnswerControls, CardFrame, CardPhase, answer_controls, key_hint};
-use crate::platform::browser;
-use crate::study::exam::{Change, ExamTask, Item, ProblemPart, ShownAnswer, Sitting, format_duration};
-use crate::study::problem::LETTERS;
-use crate::study::question::{Question, QuestionKind, Response};
-use crate::ui::dialog::Dialog;
-use crate::ui::notice::notice;
-use crate::ui::widgets::{checkbox, dynamic_text, hint, placeholder};
 
 const MINUTE_MS: u64 = 60_000;
 /// The remaining times that are announced, the shortest first.

@@ -2,20 +2,19 @@
 
 use std::rc::Rc;
 
+use faultline_platform::course_path::in_course_order;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Site};
+use faultline_platform::query::{QueryWarning, value_of};
+use faultline_platform::route::Route;
+use faultline_platform::{browser, embed};
+use faultline_study::exam::{ExamConfig, Mismatch, Paper, QuestionFilter, QuestionSet};
+use faultline_ui::notice::query_warnings;
+use faultline_ui::widgets::{client_only, dynamic_text};
 use yew::prelude::*;
 
 use super::other_attempts::{attempts_at_this_exam, mismatch_notice, other_exam};
 use super::storage::AttemptHandle;
-use crate::platform::browser;
-use crate::platform::course_path::in_course_order;
-use crate::platform::embed;
-use crate::platform::navigation::{Link, Site};
-use crate::platform::query::{QueryWarning, value_of};
-use crate::platform::route::Route;
-use crate::study::exam::{ExamConfig, Mismatch, Paper, QuestionFilter, QuestionSet};
-use crate::ui::format::pluralise;
-use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{client_only, dynamic_text};
 
 /// The advice for a deck that has only cards which students mark themselves.
 pub const NO_EXAM_CARDS: &str = "An exam needs cards with wrong choices, steps or a unit, and these have none. \

@@ -18,6 +18,19 @@ mod storage;
 
 use std::rc::Rc;
 
+use faultline_platform::attachment::is_attached;
+use faultline_platform::content::TextBundle;
+use faultline_platform::loader::{LoadState, use_text_bundles};
+use faultline_platform::navigation::{Location, Site, current_location, use_site};
+use faultline_platform::query::Query;
+use faultline_platform::route::Route;
+use faultline_platform::{browser, embed};
+use faultline_study::decks::{DecksHandle, use_decks};
+use faultline_study::exam::{AttemptId, ExamConfig, PracticeHistory, QuestionSet, Report, received_link};
+use faultline_study::progress::activity::use_activity;
+use faultline_study::progress::{self, use_progress};
+use faultline_study::question::AnswerText;
+use faultline_ui::widgets::dynamic_text;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -28,20 +41,6 @@ pub use self::size_fields::size_fields;
 use self::storage::{AttemptHandle, use_attempt};
 use super::card_view::{use_card_keys, use_glossary};
 use super::due::use_study_scope_with;
-use crate::content::TextBundle;
-use crate::platform::attachment::is_attached;
-use crate::platform::browser;
-use crate::platform::embed;
-use crate::platform::loader::{LoadState, use_text_bundles};
-use crate::platform::navigation::{Location, Site, current_location, use_site};
-use crate::platform::query::Query;
-use crate::platform::route::Route;
-use crate::study::decks::{DecksHandle, use_decks};
-use crate::study::exam::{AttemptId, ExamConfig, PracticeHistory, QuestionSet, Report, received_link};
-use crate::study::progress::activity::use_activity;
-use crate::study::progress::{self, use_progress};
-use crate::study::question::AnswerText;
-use crate::ui::widgets::dynamic_text;
 
 /// An exam's landing page, its questions or its report, depending on how far the attempt is.
 #[component]

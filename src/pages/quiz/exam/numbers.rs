@@ -1,8 +1,7 @@
 //! The row of numbered buttons that leads to each question of an exam.
 
+use faultline_platform::browser;
 use yew::prelude::*;
-
-use crate::platform::browser;
 
 /// A question's state: its CSS classes, a sign beside its number, and the words that complete its accessible name.
 pub struct NumberState {

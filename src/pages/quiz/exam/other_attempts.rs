@@ -1,16 +1,16 @@
 //! The ways to attempts other than the one on screen: a new one, others at this exam, and the last other exam.
 
+use faultline_platform::browser;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Location, Site};
+use faultline_platform::route::Route;
+use faultline_study::exam::{Attempt, Mismatch};
+use faultline_study::scheduler::LocalTime;
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::{dynamic_text, paragraph, placeholder};
 use yew::prelude::*;
 
 use super::storage::AttemptHandle;
-use crate::platform::browser;
-use crate::platform::navigation::{Link, Location, Site};
-use crate::platform::route::Route;
-use crate::study::exam::{Attempt, Mismatch};
-use crate::study::scheduler::LocalTime;
-use crate::ui::format::pluralise;
-use crate::ui::notice::notice;
-use crate::ui::widgets::{dynamic_text, paragraph, placeholder};
 
 /// Renders the button that leads to a new attempt. It deletes nothing, because the old one may be another student's.
 pub fn afresh_button(handle: &AttemptHandle) -> Html {

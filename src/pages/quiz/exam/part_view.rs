@@ -1,21 +1,21 @@
 //! One part of a problem in an exam. It is laid out like a card, beside the problem's picture.
 
+use faultline_lab_kit::problem::revise::revise_link;
+use faultline_lab_kit::problem::working;
+use faultline_lab_kit::problem_link;
+use faultline_platform::content::Unit;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::exam::ProblemPart;
+use faultline_study::problem::marking::{PartVerdict, judge};
+use faultline_study::problem::{Expected, Figure, LETTERS, Part, SetQuestion};
+use faultline_study::question::Response;
+use faultline_ui::viewport::use_viewport;
+use faultline_ui::widgets::{hint, message};
 use yew::prelude::*;
 
-use crate::content::Unit;
-use crate::lab_kit::problem::revise::revise_link;
-use crate::lab_kit::problem::working;
-use crate::lab_kit::problem_link;
 use crate::pages::quiz::card_view::{NumberField, choice_button};
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::exam::ProblemPart;
-use crate::study::problem::marking::{PartVerdict, judge};
-use crate::study::problem::{Expected, Figure, LETTERS, Part, SetQuestion};
-use crate::study::question::Response;
-use crate::ui::format::pluralise;
-use crate::ui::viewport::use_viewport;
-use crate::ui::widgets::{hint, message};
 
 #[derive(Properties, PartialEq)]
 pub struct PartFrameProps {

@@ -1,10 +1,10 @@
 //! Loads the code and the styles of the labs whose problems an exam asks.
 
+use faultline_platform::loader::{LoadState, load_stylesheet, use_fetch};
+use faultline_study::problem::Problem;
 use yew::prelude::*;
 
 use crate::labs;
-use crate::platform::loader::{LoadState, load_stylesheet, use_fetch};
-use crate::study::problem::Problem;
 
 /// Fetches the labs' problems. Also returns whether all of them have loaded.
 #[hook]

@@ -1,5 +1,12 @@
 //! The result of an exam: the score, the mistakes to revise, and the report to send or print for a teacher.
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Topic};
+use faultline_platform::navigation::{Link, Location, Site};
+use faultline_platform::route::Route;
+use faultline_study::exam::{ExamConfig, ExamTask, Report};
+use faultline_ui::rich_text::definition;
+use faultline_ui::widgets::{dynamic_text, message};
 use yew::prelude::*;
 
 use super::landing::exam_link;
@@ -8,16 +15,9 @@ use super::part_view::part_rows;
 use super::review::{navigator, retry_link};
 use super::sending::SendReport;
 use super::storage::AttemptHandle;
-use crate::content::{self, Topic};
 use crate::pages::quiz::card_view::{answer_rows, prompt_view};
 use crate::pages::quiz::cards::{ProgressMark, progress_line};
 use crate::pages::teach::share::copy::CopyButton;
-use crate::platform::browser;
-use crate::platform::navigation::{Link, Location, Site};
-use crate::platform::route::Route;
-use crate::study::exam::{ExamConfig, ExamTask, Report};
-use crate::ui::rich_text::definition;
-use crate::ui::widgets::{dynamic_text, message};
 
 /// Returns the heading of the result and of its review.
 pub fn heading(config: &ExamConfig) -> String {

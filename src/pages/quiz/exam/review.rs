@@ -1,16 +1,16 @@
 //! One question of an exam that has been handed in, marked and explained in the card player.
 
+use faultline_platform::navigation::{Link, Location, Site};
+use faultline_platform::query;
+use faultline_platform::route::{CHOSEN_KEY, Route};
+use faultline_study::exam::{ExamTask, Item, Report};
+use faultline_study::question::Grade;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::numbers::{NumberState, numbers};
 use super::part_view::{PartFrame, marked_part};
 use crate::pages::quiz::card_view::{CardFrame, CardPhase, marked_answer};
-use crate::platform::navigation::{Link, Location, Site};
-use crate::platform::query;
-use crate::platform::route::{CHOSEN_KEY, Route};
-use crate::study::exam::{ExamTask, Item, Report};
-use crate::study::question::Grade;
-use crate::ui::widgets::dynamic_text;
 
 /// Precedes the number of the question, from 1, at the end of the exam's query.
 const MARKER: &str = "&review=";

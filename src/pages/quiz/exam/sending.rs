@@ -1,13 +1,13 @@
 //! Sends an exam's report, by copying it or saving it as a file. The page itself sends nothing to anyone.
 
+use faultline_platform::browser;
+use faultline_study::exam::NAME_MAX;
+use faultline_ui::widgets::status;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::pages::teach::share::copy::CopyButton;
 use crate::pages::teach::share::file_stem;
-use crate::platform::browser;
-use crate::study::exam::NAME_MAX;
-use crate::ui::widgets::status;
 
 const COPIED: &str = "Copied. Now paste it into your message.";
 const COPIED_WITHOUT_NAME: &str = "Copied, but the report has no name. Type your name above, and copy it again.";

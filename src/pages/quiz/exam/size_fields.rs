@@ -1,10 +1,9 @@
 //! The fields that set up an exam, on the Quiz page and in a lecturer's course.
 
+use faultline_platform::query_values::choice_name;
+use faultline_study::exam::{ExamConfig, KINDS};
+use faultline_ui::widgets::select;
 use yew::prelude::*;
-
-use crate::platform::query_values::choice_name;
-use crate::study::exam::{ExamConfig, KINDS};
-use crate::ui::widgets::select;
 
 const N_QUESTIONS: [u8; 8] = [5, 10, 15, 20, 30, 40, 60, 100];
 const NO_LIMIT: u8 = 0;

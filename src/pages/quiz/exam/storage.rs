@@ -3,17 +3,17 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_platform::browser;
+use faultline_study::exam::{
+    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
+};
+use faultline_study::progress::backup_reminder::WorkStorage;
+use faultline_study::progress::storage::LocalStorage;
+use faultline_study::progress::storage_events::use_storage_refresh;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use super::problem_code::pose;
-use crate::platform::browser;
-use crate::study::exam::{
-    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
-};
-use crate::study::progress::backup_reminder::WorkStorage;
-use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::storage_events::use_storage_refresh;
 
 /// Timer interval in milliseconds.
 const TICK_MS: u32 = 1_000;

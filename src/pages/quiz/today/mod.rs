@@ -5,6 +5,20 @@ mod tasks;
 #[cfg(test)]
 mod week_tests;
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::content::{self, Block, TextBundle, Topic, plain};
+use faultline_platform::format::{format_interval, pluralise};
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::{Link, Location};
+use faultline_platform::route::Route;
+use faultline_platform::{browser, query};
+use faultline_study::exam::ExamConfig;
+use faultline_study::problem::results::Drill;
+use faultline_study::progress::activity::use_activity;
+use faultline_study::progress::use_progress;
+use faultline_study::scheduler::{Day, LocalTime};
+use faultline_ui::follow_up::DetourLink;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use self::remedy::{Remedy, Source};
@@ -12,21 +26,6 @@ use self::tasks::{PlanTask, daily_tasks, mock_task};
 use super::cards::DailySet;
 use super::due::StudyScope;
 use super::saved_exams::stored_attempts;
-use crate::content::{self, Block, TextBundle, Topic, plain};
-use crate::lab_kit::problem_link;
-use crate::platform::browser;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Link, Location};
-use crate::platform::query;
-use crate::platform::route::Route;
-use crate::study::exam::ExamConfig;
-use crate::study::problem::results::Drill;
-use crate::study::progress::activity::use_activity;
-use crate::study::progress::use_progress;
-use crate::study::scheduler::{Day, LocalTime};
-use crate::ui::follow_up::DetourLink;
-use crate::ui::format::{format_interval, pluralise};
-use crate::ui::widgets::dynamic_text;
 
 const MOCK_MINUTES: u8 = 30;
 

@@ -1,13 +1,13 @@
 //! Notices a topic that is going badly, and chooses the story or the lesson's section that teaches it.
 
-use crate::content::{self, Lab, TextBundle, Topic};
-use crate::platform::course_path;
-use crate::platform::local_date::DAY_MS;
-use crate::platform::navigation::Location;
-use crate::platform::route::{Route, section_query};
-use crate::study::problem::ProblemKind;
-use crate::study::progress::Progress;
-use crate::study::progress::activity::Activity;
+use faultline_platform::content::{self, Lab, TextBundle, Topic};
+use faultline_platform::course_path;
+use faultline_platform::local_date::DAY_MS;
+use faultline_platform::navigation::Location;
+use faultline_platform::route::{Route, section_query};
+use faultline_study::problem::ProblemKind;
+use faultline_study::progress::Progress;
+use faultline_study::progress::activity::Activity;
 
 /// A topic is judged by so many of its latest answers.
 const N_JUDGED: usize = 8;
@@ -130,9 +130,10 @@ fn most_missed_section(topic: &'static Topic, missed: &[Subject]) -> Option<&'st
 
 #[cfg(test)]
 mod tests {
+    use faultline_study::progress::Review;
+    use faultline_study::testing::activity;
+
     use super::*;
-    use crate::study::progress::Review;
-    use crate::study::progress::activity::activity;
 
     /// Answers the essential cards on quorums, one a second from 1000 ms, with a card's position and its rating.
     fn source(answers: &[(usize, &str)], entries: &str) -> Option<Source> {

@@ -1,14 +1,15 @@
 //! Decides what the revision plan asks for on one day.
 
+use faultline_platform::content::Topic;
+use faultline_study::exam::Attempts;
+use faultline_study::problem::ProblemKind;
+use faultline_study::problem::results::{Drill, missed, next_kind};
+use faultline_study::progress::Progress;
+use faultline_study::progress::activity::Activity;
+use faultline_study::scheduler::{Day, LocalTime};
+
 use super::remedy::{Remedy, remedy};
-use crate::content::Topic;
 use crate::pages::quiz::due::StudyScope;
-use crate::study::exam::Attempts;
-use crate::study::problem::ProblemKind;
-use crate::study::problem::results::{Drill, missed, next_kind};
-use crate::study::progress::Progress;
-use crate::study::progress::activity::Activity;
-use crate::study::scheduler::{Day, LocalTime};
 
 /// The most missed problems that a day asks again.
 const N_RETRIES_MAX: usize = 3;
@@ -67,9 +68,10 @@ pub fn mock_task(attempts: &Attempts, exam: Day, now: LocalTime) -> PlanTask {
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::content;
+    use faultline_study::testing::activity;
+
     use super::*;
-    use crate::content;
-    use crate::study::progress::activity::activity;
 
     const NOW: LocalTime = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
 

@@ -1,17 +1,18 @@
 //! Follows two simulated students through a week of their revision plans.
 
 use faultline_model::prng::{self, SimRng};
+use faultline_platform::content::{self, Topic};
+use faultline_study::exam::{Askable, ExamConfig, PracticeHistory};
+use faultline_study::problem::results::Drill;
+use faultline_study::problem::{Level, ProblemKind};
+use faultline_study::progress::activity::Activity;
+use faultline_study::progress::{Progress, Review, StudySettings};
+use faultline_study::scheduler::LocalTime;
+use faultline_study::testing::activity;
 
 use super::remedy::{Remedy, Source};
 use super::tasks::{PlanTask, daily_tasks};
-use crate::content::{self, Topic};
 use crate::pages::quiz::due::StudyScope;
-use crate::study::exam::{Askable, ExamConfig, PracticeHistory};
-use crate::study::problem::results::Drill;
-use crate::study::problem::{Level, ProblemKind};
-use crate::study::progress::activity::{Activity, activity};
-use crate::study::progress::{Progress, Review, StudySettings};
-use crate::study::scheduler::LocalTime;
 
 const START: LocalTime = LocalTime { at: 1_764_000_000_000, utc_offset_min: 0 };
 const TOPICS: [&str; 3] = ["reliability", "quorums", "cap"];
@@ -166,7 +167,7 @@ fn the_mock_exam_at_the_end_has_problems_at_their_level_and_none_of_the_day_s_ca
             if let Askable::Problem(kind) = question {
                 assert!(kind.level <= student.earned_level(kind.lab), "{}", kind.id);
             }
-            let seen_on = student.progress.latest(question.id()).map(|review| student.now.day_of(review));
+            let seen_on = student.progress.latest(question.id()).map(|review| review.day(student.now));
             assert_ne!(seen_on, Some(student.now.day()), "{}", question.id());
         }
     }

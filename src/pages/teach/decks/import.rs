@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
+use faultline_platform::browser;
+use faultline_platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
+use faultline_study::decks::matching::{self, DeckMatching, Tally};
+use faultline_study::decks::{
+    self, DeckCollection, DecksHandle, ImportError, ParsedDeck, SAVED_BYTES_MAX, TITLE_MAX, UserDeck,
+};
+use faultline_study::own::sent_deck::is_sent;
+use faultline_ui::table::{Row, head, table, text};
+use faultline_ui::widgets::{hint, message, placeholder};
 use web_sys::{Blob, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::replacement::{Replacement, tally_sentence};
-use crate::platform::browser;
-use crate::platform::file_import::{self, Ambiguity, ImportBlocked, ImportOptions};
-use crate::study::decks::matching::{self, DeckMatching, Tally};
-use crate::study::decks::{
-    self, DeckCollection, DecksHandle, ImportError, ParsedDeck, SAVED_BYTES_MAX, TITLE_MAX, UserDeck,
-};
-use crate::study::own::sent_deck::is_sent;
-use crate::ui::table::{Row, head, table, text};
-use crate::ui::widgets::{hint, message, placeholder};
 
 /// Verb phrase for the message shown when a deck is replaced.
 const REPLACED: &str = "replaced, with what you know of its cards";

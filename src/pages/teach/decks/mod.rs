@@ -6,30 +6,28 @@ mod editor;
 mod import;
 mod replacement;
 
-use yew::prelude::*;
-
-use crate::content::{self, TextBundle};
-use crate::platform::browser::storage::StorageError;
-use crate::platform::file_import::{self, ImportOptions};
-use crate::platform::loader::{LoadState, use_text_bundles};
-use crate::platform::navigation::Link;
-use crate::platform::query;
-use crate::platform::route::Route;
-use crate::platform::{browser, course_path};
-use crate::study::decks::import::toml;
-use crate::study::decks::{DecksHandle, DraftKind, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
-use crate::ui::format::format_thousands;
-use crate::ui::notice::notice;
-use crate::ui::table::{head, row, table};
-use crate::ui::widgets::{button, client_only, confirming_button, placeholder, select};
 use editor::DeckEditor;
+use faultline_platform::browser::storage::StorageError;
+use faultline_platform::content::{self, TextBundle};
+use faultline_platform::file_import::{self, ImportOptions};
+use faultline_platform::format::format_thousands;
+use faultline_platform::loader::{LoadState, use_text_bundles};
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_platform::{browser, course_path, query};
+use faultline_study::decks::import::toml;
+use faultline_study::decks::{DecksHandle, DraftKind, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
+use faultline_ui::notice::notice;
+use faultline_ui::table::{head, row, table};
+use faultline_ui::widgets::{button, client_only, confirming_button, placeholder, select};
 use import::{ImportOutcome, ImportSource, PasteFields, import_deck, import_form, import_report};
+use yew::prelude::*;
 
 const TOML_MIME: &str = "application/toml";
 const CSV_MIME: &str = "text/csv";
 /// Starter deck with one card of each kind.
-const TEMPLATE_TOML: &str = include_str!("../../../study/decks/template.toml");
-const TEMPLATE_CSV: &str = include_str!("../../../study/decks/template.csv");
+const TEMPLATE_TOML: &str = include_str!("../../../../crates/study/src/decks/template.toml");
+const TEMPLATE_CSV: &str = include_str!("../../../../crates/study/src/decks/template.csv");
 
 /// The action in progress on one of the decks.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -271,8 +269,9 @@ fn template_button(name: &'static str, file: &'static str, mime: &'static str, t
 
 #[cfg(test)]
 mod tests {
+    use faultline_study::decks;
+
     use super::*;
-    use crate::study::decks;
 
     #[test]
     fn templates_import_without_errors() {

@@ -3,12 +3,12 @@
 //! Values from the query are escaped for their context: HTML attribute, URL or Markdown. No snippet contains a blank
 //! line, because that would end an HTML block in Markdown.
 
+use faultline_platform::attachment;
+use faultline_platform::content::Lab;
+use faultline_platform::route::Route;
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 
 use super::{CardSet, EmbedConfig, EmbedContent};
-use crate::content::Lab;
-use crate::platform::attachment;
-use crate::platform::route::Route;
 
 /// Characters that browsers tolerate in a URL but other software rejects.
 const STRICT: &AsciiSet = &CONTROLS.add(b'|').add(b'\\').add(b'^').add(b'{').add(b'}');
@@ -137,9 +137,10 @@ pub fn escape_markdown(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use expect_test::{Expect, expect};
     use proptest::prelude::*;
+
+    use super::*;
 
     const ROOT: &str = "https://example.org/faultline/";
 
@@ -190,7 +191,7 @@ mod tests {
     proptest! {
         #[test]
         fn query_values_cannot_escape_their_context(value in "\\PC{0,40}|[<>\"'&\\n()\\[\\]`|]{0,20}") {
-            let query = crate::platform::query::write(&[("lab", "placement".to_owned()), ("own", value.clone()), ("aim", value)]);
+            let query = faultline_platform::query::write(&[("lab", "placement".to_owned()), ("own", value.clone()), ("aim", value)]);
             let config = parse(&query);
             for text in [element(&config, ROOT), iframe(&config, ROOT)] {
                 let tags = text.matches('<').count();

@@ -13,13 +13,15 @@ pub mod platforms;
 
 use std::rc::Rc;
 
-use crate::content::{self, Lab, OwnStory, Sheet, Topic};
-use crate::labs::{self, EmbedOption};
-use crate::platform::query::{self, Query, QueryParams, QueryWarning, key_of};
-use crate::platform::query_values::{Choices, choice_name, take_choice};
-use crate::platform::route::{CHOSEN_KEY, Route};
-use crate::platform::share_request::ShareRequest;
+use faultline_lab_kit::settings::setting::EmbedOption;
+use faultline_platform::content::{self, Lab, OwnStory, Sheet, Topic};
+use faultline_platform::query::{self, Query, QueryParams, QueryWarning, key_of};
+use faultline_platform::query_values::{Choices, choice_name, take_choice};
+use faultline_platform::route::{CHOSEN_KEY, Route};
+use faultline_platform::share_request::ShareRequest;
 use platforms::HostPlatform;
+
+use crate::labs;
 
 /// Minimum and maximum iframe height, in pixels.
 pub const HEIGHT_RANGE: (u32, u32) = (200, 2_000);
@@ -424,9 +426,10 @@ pub fn parse_height(text: &str) -> Result<u32, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use expect_test::{Expect, expect};
     use proptest::prelude::*;
+
+    use super::*;
 
     fn check(query: &str, expect: Expect) {
         let (config, warnings) = EmbedConfig::from_query(query);

@@ -2,9 +2,10 @@
 //!
 //! The Share dialogue and the embedding guide both use these, so any embed can be generated for any platform.
 
+use faultline_platform::query_values::Choices;
+
 use super::markup::{element, escape_html, escape_markdown, iframe, iframe_url, link_url, markdown, script, title};
 use super::{CARD_HEIGHT, EmbedConfig, EmbedContent};
-use crate::platform::query_values::Choices;
 
 /// An LMS or site generator that hosts the embed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -223,8 +224,9 @@ fn shortcode(config: &EmbedConfig, root: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use expect_test::{Expect, expect};
+
+    use super::*;
 
     const ROOT: &str = "https://example.org/faultline/";
 

@@ -1,17 +1,18 @@
 //! The decks and the course that a link holds.
 
+use faultline_platform::attachment;
+use faultline_study::decks::{DeckCollection, UserDeck};
+use faultline_study::own::course::Course;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::edit_time;
+use faultline_study::own::joined::Joined;
+use faultline_study::own::pack::{Source, unpack};
+use faultline_study::own::received_decks::{Delivery, receive};
+use faultline_study::own::sent_deck::{self, Channel};
+use faultline_study::progress::storage::Storage;
+
 use crate::pages::teach::own_course::items::Contents;
 use crate::pages::teach::own_course::links::is_excerpt;
-use crate::platform::attachment;
-use crate::study::decks::{DeckCollection, UserDeck};
-use crate::study::own::course::Course;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::edit_time;
-use crate::study::own::joined::Joined;
-use crate::study::own::pack::{Source, unpack};
-use crate::study::own::received_decks::{Delivery, receive};
-use crate::study::own::sent_deck::{self, Channel};
-use crate::study::progress::storage::Storage;
 
 #[derive(Clone, PartialEq)]
 pub struct LinkContents {

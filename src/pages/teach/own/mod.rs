@@ -8,21 +8,22 @@ mod receive;
 mod story_player;
 mod student_course;
 
+use faultline_platform::file_import::load_importers;
+use faultline_platform::loader::fetch_bytes;
+use faultline_platform::navigation::{Link, use_site};
+use faultline_platform::query::truncate;
+use faultline_platform::route::Route;
+use faultline_platform::{attachment, browser};
+use faultline_study::decks::SAVED_BYTES_MAX;
+use faultline_study::own::pack::{Source, unpack};
+use faultline_study::progress::ProgressProvider;
+use faultline_ui::lazy::use_lazy_if;
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::message;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::story_editor::{self, EditorProps};
-use crate::platform::file_import::load_importers;
-use crate::platform::loader::fetch_bytes;
-use crate::platform::navigation::{Link, use_site};
-use crate::platform::query::truncate;
-use crate::platform::route::Route;
-use crate::platform::{attachment, browser};
-use crate::study::decks::SAVED_BYTES_MAX;
-use crate::study::own::pack::{Source, unpack};
-use crate::study::progress::ProgressProvider;
-use crate::ui::lazy::{lazy_view, use_lazy_if};
-use crate::ui::widgets::message;
 
 lazy_view! { static EDITOR: EditorProps = story_editor::load_story_editor(story_editor::render); }
 

@@ -1,5 +1,17 @@
 //! Takes in the decks and the course of a link, and then opens its page.
 
+use faultline_platform::navigation::{Site, use_site};
+use faultline_platform::query::{self, Query, QueryParams};
+use faultline_platform::route::{EXAM_DATE, FROM_TEACHER, Route};
+use faultline_platform::{attachment, browser};
+use faultline_study::decks::{DecksHandle, use_decks};
+use faultline_study::exam::received_link;
+use faultline_study::own::joined::Joined;
+use faultline_study::own::story_ids::{former_progress_id, progress_id};
+use faultline_study::progress::activity::{Activity, Kind, record, use_activity};
+use faultline_study::progress::storage::LocalStorage;
+use faultline_study::progress::{ProgressHandle, StorageStatus, use_progress};
+use faultline_study::scheduler::Day;
 use yew::prelude::*;
 
 use super::link_contents::{LinkContents, is_hosted, is_superseded};
@@ -7,18 +19,6 @@ use super::student_course::student_course;
 use super::{failure, use_attachments, waiting};
 use crate::pages::quiz::study_settings::update_settings;
 use crate::pages::teach::own_course::items::{Contents, Entry};
-use crate::platform::navigation::{Site, use_site};
-use crate::platform::query::{self, Query, QueryParams};
-use crate::platform::route::{EXAM_DATE, FROM_TEACHER, Route};
-use crate::platform::{attachment, browser};
-use crate::study::decks::{DecksHandle, use_decks};
-use crate::study::exam::received_link;
-use crate::study::own::joined::Joined;
-use crate::study::own::story_ids::{former_progress_id, progress_id};
-use crate::study::progress::activity::{Activity, Kind, record, use_activity};
-use crate::study::progress::storage::LocalStorage;
-use crate::study::progress::{ProgressHandle, StorageStatus, use_progress};
-use crate::study::scheduler::Day;
 
 /// Takes in what a teacher's link holds once storage has loaded, and shows its course or a waiting message.
 #[component]

@@ -1,23 +1,23 @@
 //! A lab's page with a lecturer's story in place of its own.
 
 use faultline_content::story::Story;
+use faultline_lab_kit::frame::Heading;
+use faultline_lab_kit::page_state::session::Guest;
+use faultline_platform::content::{self, Lab, OwnStory, TextBundle};
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::{Link, Location, Site, use_site};
+use faultline_platform::route::Route;
+use faultline_platform::{attachment, browser, embed};
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::{Draft, DraftStorage, Kind};
+use faultline_study::own::story_file::{self, check, compile, finished};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::term::Definitions;
 use yew::prelude::*;
 
 use super::{LabView, failure, use_attachments, waiting};
-use crate::content::{self, Lab, OwnStory, TextBundle};
-use crate::lab_kit::frame::Heading;
-use crate::lab_kit::page_state::session::Guest;
 use crate::pages::teach::byline::{byline, credit};
 use crate::pages::teach::own_work::{edit_location, save_as_draft};
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Link, Location, Site, use_site};
-use crate::platform::route::Route;
-use crate::platform::{attachment, browser, embed};
-use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{Draft, DraftStorage, Kind};
-use crate::study::own::story_file::{self, check, compile, finished};
-use crate::ui::icon::{self, icon};
-use crate::ui::term::Definitions;
 
 #[derive(Properties, PartialEq)]
 pub struct StoryPlayerProps {

@@ -1,25 +1,25 @@
 //! A lecturer's course as their students see it.
 
+use faultline_platform::content::{self, Topic};
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Location, Site};
+use faultline_platform::route::Route;
+use faultline_platform::{attachment, course_path, query};
+use faultline_study::decks;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::joined::Joined;
+use faultline_study::own::pack::pack;
+use faultline_study::own::story_ids::{former_progress_id, progress_id, step_progress_ids};
+use faultline_study::progress::ProgressHandle;
+use faultline_study::progress::activity::{Activity, Kind};
+use faultline_study::progress::storage::LocalStorage;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
-use crate::content::{self, Topic};
 use crate::pages::common::progress_marks::done_mark;
 use crate::pages::teach::byline::byline;
 use crate::pages::teach::own_course::items::{Contents, Entry};
 use crate::pages::teach::own_course::row::{own_detail, row};
-use crate::platform::navigation::{Link, Location, Site};
-use crate::platform::route::Route;
-use crate::platform::{attachment, course_path, query};
-use crate::study::decks;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::joined::Joined;
-use crate::study::own::pack::pack;
-use crate::study::own::story_ids::{former_progress_id, progress_id, step_progress_ids};
-use crate::study::progress::ProgressHandle;
-use crate::study::progress::activity::{Activity, Kind};
-use crate::study::progress::storage::LocalStorage;
-use crate::ui::format::pluralise;
-use crate::ui::widgets::dynamic_text;
 
 /// Renders a teacher's course as a student sees it: its items in order, with the progress in each.
 pub fn student_course(
@@ -172,8 +172,9 @@ fn resume_location(entry: &Entry, activity: &Activity, PartsDone { n_done, n_all
 
 #[cfg(test)]
 mod tests {
+    use faultline_study::own::course::{Course, Item};
+
     use super::*;
-    use crate::study::own::course::{Course, Item};
 
     #[test]
     fn the_quiz_button_counts_the_chosen_topics() {

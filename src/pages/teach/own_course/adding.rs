@@ -2,24 +2,24 @@
 
 use std::rc::Rc;
 
+use faultline_platform::content::{self, PARTS, Part};
+use faultline_platform::course_path;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::decks::DeckCollection;
+use faultline_study::own::course::Item;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::{DraftStorage, Kind};
+use faultline_study::own::sent_deck::is_sent;
+use faultline_study::own::story_file::{self, Story};
+use faultline_ui::dialog::Dialog;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::widgets::checkbox;
 use yew::prelude::*;
 
 use super::state::CourseHandle;
-use crate::content::{self, PARTS, Part};
 use crate::pages::teach::own_work::with_note;
-use crate::platform::course_path;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::decks::DeckCollection;
-use crate::study::own::course::Item;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::study::own::sent_deck::is_sent;
-use crate::study::own::story_file::{self, Story};
-use crate::ui::dialog::Dialog;
-use crate::ui::format::pluralise;
-use crate::ui::icon::{self, icon};
-use crate::ui::widgets::checkbox;
 
 const ADD_TOPICS: &str = "Add topics";
 const ADD_OWN: &str = "Add your own story or deck";

@@ -1,28 +1,27 @@
 //! Exports the course's cards for Anki, Moodle and other tools, or prints them as a worksheet. A narrower selection is
 //! kept in the query string, where a link may also name other topics.
 
+use faultline_platform::browser;
+use faultline_platform::content::{TextBundle, Topic};
+use faultline_platform::format::pluralise;
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::{Site, use_site};
+use faultline_platform::query::{QUERY_MAX, QueryParams, with_value};
+use faultline_platform::query_values::choice_name;
+use faultline_platform::route::Route;
+use faultline_study::decks::{DecksHandle, StorageStatus};
+use faultline_study::exam::Askable;
+use faultline_study::export::{Export, Format};
+use faultline_ui::notice::query_warnings;
+use faultline_ui::widgets::{checkbox, dynamic_text, hint, select, status};
 use yew::prelude::*;
 
 use super::card_picker::{CardPicker, Offers};
 use super::items::Contents;
 use super::selection::{Entry, KINDS, KindFilter, Selection};
 use super::worksheet::worksheet;
-use crate::content::{TextBundle, Topic};
 use crate::pages::common::query_state::{QueryState, use_query_state};
 use crate::pages::teach::packages::CHALLENGES_QUERY;
-use crate::platform::browser;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::{Site, use_site};
-use crate::platform::query::with_value;
-use crate::platform::query::{QUERY_MAX, QueryParams};
-use crate::platform::query_values::choice_name;
-use crate::platform::route::Route;
-use crate::study::decks::{DecksHandle, StorageStatus};
-use crate::study::exam::Askable;
-use crate::study::export::{Export, Format};
-use crate::ui::format::pluralise;
-use crate::ui::notice::query_warnings;
-use crate::ui::widgets::{checkbox, dynamic_text, hint, select, status};
 
 /// Error shown if a change would make the query string too long.
 const QUERY_TOO_LONG: &str = "That is too many individual cards for one link. Add their topic to your course, then \

@@ -1,16 +1,16 @@
 //! Picker for individual cards and problems: a search field and a checkbox for each match.
 
+use faultline_platform::content::{TextBundle, Topic};
+use faultline_platform::format::pluralise;
+use faultline_platform::loader::{LoadState, use_text_bundles};
+use faultline_study::exam::Askable;
+use faultline_study::export;
+use faultline_ui::widgets::{button, placeholder};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::question_list::{CardAnswers, label, question_answers, question_text};
 use super::selection::entries;
-use crate::content::{TextBundle, Topic};
-use crate::platform::loader::{LoadState, use_text_bundles};
-use crate::study::exam::Askable;
-use crate::study::export;
-use crate::ui::format::pluralise;
-use crate::ui::widgets::{button, placeholder};
 
 /// Number of cards shown initially and added by "Show more".
 const PAGE_SIZE: usize = 50;
@@ -225,9 +225,10 @@ fn row(question: Askable, seed: u64, is_on: bool, on_toggle: &Callback<(Vec<Aska
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::content;
+
     use super::super::selection::Selection;
     use super::*;
-    use crate::content;
 
     #[test]
     fn cards_are_found_by_their_words_and_their_topic() {

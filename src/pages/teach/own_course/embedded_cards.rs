@@ -1,18 +1,18 @@
 //! "Embed a few cards": chooses cards from the course's topics, and passes them to the Share dialogue.
 
+use faultline_platform::content::Topic;
+use faultline_platform::format::pluralise;
+use faultline_platform::query;
+use faultline_platform::route::{CHOSEN_KEY, Route};
+use faultline_platform::share_request::ShareRequest;
+use faultline_study::exam::Askable;
+use faultline_ui::dialog::Dialog;
+use faultline_ui::widgets::status;
 use yew::prelude::*;
 
 use super::card_picker::{CardPicker, Offers};
 use super::selection::Selection;
-use crate::content::Topic;
 use crate::pages::teach::share::{Output, ShareDialog};
-use crate::platform::query;
-use crate::platform::route::{CHOSEN_KEY, Route};
-use crate::platform::share_request::ShareRequest;
-use crate::study::exam::Askable;
-use crate::ui::dialog::Dialog;
-use crate::ui::format::pluralise;
-use crate::ui::widgets::status;
 
 const TITLE: &str = "Embed a few cards";
 const N_CARDS_MAX: usize = 30;

@@ -1,5 +1,16 @@
 //! "Hand it out": the course's link, quiz, homework, export and package.
 
+use faultline_platform::browser;
+use faultline_platform::navigation::{Site, use_site};
+use faultline_platform::route::Route;
+use faultline_study::decks::DecksHandle;
+use faultline_study::own::course::HandoutSettings;
+use faultline_study::own::edit_time;
+use faultline_study::own::pack::LINK_MAX;
+use faultline_study::own::sent_deck::Channel;
+use faultline_study::progress::storage::LocalStorage;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::widgets::{error_message, hint, select, status};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -13,17 +24,6 @@ use super::state::CourseHandle;
 use crate::pages::teach::own_work::now;
 use crate::pages::teach::packages::CHALLENGES_QUERY;
 use crate::pages::teach::share::copy::{CopyButton, link_field, local_warning};
-use crate::platform::browser;
-use crate::platform::navigation::{Site, use_site};
-use crate::platform::route::Route;
-use crate::study::decks::DecksHandle;
-use crate::study::own::course::HandoutSettings;
-use crate::study::own::edit_time;
-use crate::study::own::pack::LINK_MAX;
-use crate::study::own::sent_deck::Channel;
-use crate::study::progress::storage::LocalStorage;
-use crate::ui::icon::{self, icon};
-use crate::ui::widgets::{error_message, hint, select, status};
 
 const TOO_LONG: &str = "Your stories and decks are too long for a link. Remove some, or hand out the LMS package. If you \
                         host Faultline, you can also put the course’s file on your site and link to course/#course=its-name.toml.";

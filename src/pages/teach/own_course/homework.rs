@@ -1,5 +1,13 @@
 //! The form that sets one homework: its title, its questions, its time limit and its link.
 
+use faultline_platform::browser;
+use faultline_platform::content::{CARD_EDITION, Topic};
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::use_site;
+use faultline_platform::route::Route;
+use faultline_study::exam::{Askable, ExamConfig};
+use faultline_study::own::homework::Homework;
+use faultline_ui::widgets::{checkbox, dynamic_text, hint, status};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -8,16 +16,8 @@ use super::items::Contents;
 use super::question_list::question_list;
 use super::questions::ChooseQuestions;
 use super::state::CourseHandle;
-use crate::content::{CARD_EDITION, Topic};
 use crate::pages::quiz::exam::{NO_EXAM_CARDS, size_fields};
 use crate::pages::teach::own_work::now;
-use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
-use crate::study::exam::{Askable, ExamConfig};
-use crate::study::own::homework::Homework;
-use crate::ui::format::pluralise;
-use crate::ui::widgets::{checkbox, dynamic_text, hint, status};
 
 const ON_CORRECTING: &str = "After a correction, send this link again. Students keep their answers, and their reports \
                              still form one table. For another week’s questions, add a homework.";

@@ -1,22 +1,22 @@
 //! The list of a course's homeworks, one of which is unfolded as its form.
 
+use faultline_platform::browser;
+use faultline_platform::content::Topic;
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::decks::DecksHandle;
+use faultline_study::own::homework::{Homework, N_HOMEWORKS_MAX};
+use faultline_study::own::unused_id;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::widgets::{dynamic_text, hint};
 use yew::prelude::*;
 
 use super::homework::HomeworkForm;
 use super::items::Contents;
 use super::questions::use_course_topics;
 use super::state::CourseHandle;
-use crate::content::Topic;
 use crate::pages::teach::own_work::{new_id, now};
-use crate::platform::browser;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::decks::DecksHandle;
-use crate::study::own::homework::{Homework, N_HOMEWORKS_MAX};
-use crate::study::own::unused_id;
-use crate::ui::format::pluralise;
-use crate::ui::icon::{self, icon};
-use crate::ui::widgets::{dynamic_text, hint};
 
 #[derive(Properties, PartialEq)]
 pub struct HomeworkListProps {

@@ -1,10 +1,11 @@
 //! Draws and lists a homework's questions, and makes its link. `topics` are the course's, whose cards have loaded.
 
+use faultline_platform::content::Topic;
+use faultline_study::exam::{Askable, ExamConfig, exam_id};
+use faultline_study::own::homework::Homework;
+
 use super::items::Contents;
 use super::links::exam_query;
-use crate::content::Topic;
-use crate::study::exam::{Askable, ExamConfig, exam_id};
-use crate::study::own::homework::Homework;
 
 impl Contents {
     /// Lists those of a homework's questions that the course still has.

@@ -1,26 +1,27 @@
 //! Follows single homeworks from the lecturer's course to a student's result, and those of earlier releases.
 
+use faultline_platform::attachment;
+use faultline_platform::content::{self, Topic};
+use faultline_platform::query::Query;
+use faultline_study::class_results::{ClassResults, Correction, Inbox, Marker, Source};
+use faultline_study::decks::{DraftKind, UserDeck};
+use faultline_study::exam::{
+    Askable, Attempt, AttemptTab, Change, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
+    received_link,
+};
+use faultline_study::own::course::{Course, Item};
+use faultline_study::own::homework::Homework;
+use faultline_study::own::pack::{self, unpack};
+use faultline_study::own::received_decks::{Delivery, receive};
+use faultline_study::own::{edit_time, sent_deck};
+use faultline_study::question::Response;
+use faultline_study::testing::{FakeStorage, right_response};
+
 use super::package_change::{PackageChange, PackageVersion, with_marks_kept};
 use super::package_request::{PackageSettings, request};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::tests::Browser;
-use crate::content::{self, Topic};
-use crate::platform::attachment;
-use crate::platform::query::Query;
-use crate::study::class_results::{ClassResults, Correction, Inbox, Marker, Source};
-use crate::study::decks::{DraftKind, UserDeck};
-use crate::study::exam::test_support::{pose, right_response};
-use crate::study::exam::{
-    Askable, Attempt, AttemptTab, Change, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
-    received_link,
-};
-use crate::study::own::course::{Course, Item};
-use crate::study::own::homework::Homework;
-use crate::study::own::pack::{self, unpack};
-use crate::study::own::received_decks::{Delivery, receive};
-use crate::study::own::{edit_time, sent_deck};
-use crate::study::progress::fault_tests::FakeStorage;
-use crate::study::question::Response;
+use crate::pages::quiz::exam::problem_code::pose;
 
 const RELEASED: &str = include_str!("../../../../tests/saved/course-file-2-homework.toml");
 

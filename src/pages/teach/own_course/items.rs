@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::content::{self, Topic};
-use crate::platform::query::truncate;
-use crate::study::decks::import::toml;
-use crate::study::decks::{DeckCollection, SAVED_BYTES_MAX, UserDeck, printable};
-use crate::study::own::course::{Course, HandoutSettings, Item};
-use crate::study::own::draft_tab::Document;
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::study::own::sent_deck::{self, Channel, DeckIds};
-use crate::study::own::story_file::{self, Story, check, finished, first_problem};
-use crate::study::own::{hashed_id, normalised_id, unused_id};
-use crate::study::progress::storage::Storage;
+use faultline_platform::content::{self, Topic};
+use faultline_platform::query::truncate;
+use faultline_study::decks::import::toml;
+use faultline_study::decks::{DeckCollection, SAVED_BYTES_MAX, UserDeck, printable};
+use faultline_study::own::course::{Course, HandoutSettings, Item};
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::drafts::{DraftStorage, Kind};
+use faultline_study::own::sent_deck::{self, Channel, DeckIds};
+use faultline_study::own::story_file::{self, Story, check, finished, first_problem};
+use faultline_study::own::{hashed_id, normalised_id, unused_id};
+use faultline_study::progress::storage::Storage;
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum Entry {

@@ -1,15 +1,16 @@
 //! The queries of the links that hand a course out: the course itself, its quiz and its exam.
 
+use faultline_platform::attachment::UP_TO;
+use faultline_platform::query::Query;
+use faultline_platform::route::EXAM_DATE;
+use faultline_platform::{attachment, query};
+use faultline_study::decks::import::toml;
+use faultline_study::exam::{Askable, ExamConfig, QuestionFilter};
+use faultline_study::own::edit_time::stamp;
+use faultline_study::own::pack::{pack, unpack};
+use faultline_study::own::sent_deck::Channel;
+
 use super::items::{Contents, Entry};
-use crate::platform::attachment::UP_TO;
-use crate::platform::query::Query;
-use crate::platform::route::EXAM_DATE;
-use crate::platform::{attachment, query};
-use crate::study::decks::import::toml;
-use crate::study::exam::{Askable, ExamConfig, QuestionFilter};
-use crate::study::own::edit_time::stamp;
-use crate::study::own::pack::{pack, unpack};
-use crate::study::own::sent_deck::Channel;
 
 /// The line after the time stamp of a course that lacks its later items.
 const EXCERPT_COMMENT: &str = "# excerpt";

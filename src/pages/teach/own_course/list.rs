@@ -1,19 +1,19 @@
 //! The course's items, each with the buttons that move and remove it.
 
+use faultline_platform::browser;
+use faultline_platform::content::{Topic, rows};
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Location};
+use faultline_platform::route::Route;
+use faultline_study::decks::DeckCollection;
+use faultline_ui::icon;
 use yew::prelude::*;
 
 use super::items::Entry;
 use super::row::{own_detail, row};
 use super::state::CourseHandle;
-use crate::content::{Topic, rows};
 use crate::pages::common::thumbnail::thumbnail;
 use crate::pages::teach::own_work::{edit_location, icon_button, removal_button};
-use crate::platform::browser;
-use crate::platform::navigation::{Link, Location};
-use crate::platform::route::Route;
-use crate::study::decks::DeckCollection;
-use crate::ui::format::pluralise;
-use crate::ui::icon;
 
 pub fn list(course: &CourseHandle, found: &[Result<Entry, String>], decks: &DeckCollection) -> Html {
     if found.is_empty() {

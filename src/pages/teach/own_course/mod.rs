@@ -30,22 +30,23 @@ mod term_tests;
 mod tests;
 mod worksheet;
 
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::{Link, Site, use_site};
+use faultline_platform::query::{self, QueryParams};
+use faultline_platform::route::Route;
+use faultline_study::decks::{DecksHandle, use_decks};
+use faultline_study::own::course::{Course, Item, TITLE_MAX};
+use faultline_study::own::draft_tab::{Document, SaveStatus};
+use faultline_study::own::drafts::{DraftStorage, Kind};
+use faultline_ui::lazy::{Fetch, use_lazy_fn};
+use faultline_ui::lazy_view;
+use faultline_ui::widgets::{dynamic_text, select, tool_button, use_is_mounted};
 use yew::prelude::*;
 
 use self::items::{Contents, Entry};
 use self::state::{CourseHandle, use_course};
 use super::own_work::{file_button, title_field, with_note};
 use super::share::save_toml;
-use crate::platform::navigation::{Link, Site, use_site};
-use crate::platform::query::{self, QueryParams};
-use crate::platform::route::Route;
-use crate::study::decks::{DecksHandle, use_decks};
-use crate::study::own::course::{Course, Item, TITLE_MAX};
-use crate::study::own::draft_tab::{Document, SaveStatus};
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::ui::format::pluralise;
-use crate::ui::lazy::{Fetch, lazy_view, use_lazy_fn};
-use crate::ui::widgets::{dynamic_text, select, tool_button, use_is_mounted};
 
 lazy_view! { static BUILDER: () = teaching_own::load_course_builder(render_builder); }
 

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use faultline_study::decks::{DeckCollection, UserDeck, reuse_ids};
+use faultline_study::own::course::{Course, Item};
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::sent_deck::{DeckIds, is_sent};
+use faultline_study::own::story_file::{self, Story};
+use faultline_study::progress::storage::Storage;
+
 use super::items::{Contents, Entry};
-use crate::study::decks::{DeckCollection, UserDeck, reuse_ids};
-use crate::study::own::course::{Course, Item};
-use crate::study::own::draft_tab::Document;
-use crate::study::own::sent_deck::{DeckIds, is_sent};
-use crate::study::own::story_file::{self, Story};
-use crate::study::progress::storage::Storage;
 
 #[derive(Debug)]
 pub enum OpenedFile {

@@ -1,5 +1,11 @@
 //! The form that makes the course's LMS package.
 
+use faultline_platform::content::Topic;
+use faultline_platform::format::pluralise;
+use faultline_study::decks::DecksHandle;
+use faultline_study::exam::Askable;
+use faultline_study::own::course::HandoutSettings;
+use faultline_ui::widgets::{dynamic_text, hint, select};
 use yew::prelude::*;
 
 use super::items::Contents;
@@ -8,13 +14,7 @@ use super::package_request::PackageSettings;
 use super::question_list::question_list;
 use super::questions::{ChooseQuestions, use_course_topics};
 use super::state::CourseHandle;
-use crate::content::Topic;
 use crate::pages::teach::packages::{ALL_STANDARDS, CMI5, CMI5_NOTE, PackagePicker};
-use crate::study::decks::DecksHandle;
-use crate::study::exam::Askable;
-use crate::study::own::course::HandoutSettings;
-use crate::ui::format::pluralise;
-use crate::ui::widgets::{dynamic_text, hint, select};
 
 const SCORES: [(&str, &str); 2] = [("one", "One for the course"), ("each", "One for each item")];
 const PASS_MARKS: [(&str, &str); 7] =

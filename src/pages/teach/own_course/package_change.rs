@@ -5,12 +5,13 @@
 
 use std::collections::BTreeMap;
 
+use faultline_platform::format::{counted, percent_of, pluralise};
+use faultline_study::exam::Askable;
+use faultline_study::own::course::HandoutSettings;
+use faultline_study::own::hashed_id;
+
 use super::items::Contents;
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
-use crate::study::exam::Askable;
-use crate::study::own::course::HandoutSettings;
-use crate::study::own::hashed_id;
-use crate::ui::format::{counted, percent_of, pluralise};
 
 const LEFT_OUT: &str = "-";
 

@@ -1,5 +1,9 @@
 //! The button that saves a course's package, below what that would do to students' marks.
 
+use faultline_platform::browser;
+use faultline_platform::format::pluralise;
+use faultline_ui::notice::notice;
+use faultline_ui::widgets::{hint, paragraph};
 use yew::prelude::*;
 
 use super::items::Contents;
@@ -8,10 +12,6 @@ use super::package_request::{PackageSettings, request};
 use super::scored_questions::{PackagedCourse, ScoredQuestion};
 use super::state::CourseHandle;
 use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
-use crate::platform::browser;
-use crate::ui::format::pluralise;
-use crate::ui::notice::notice;
-use crate::ui::widgets::{hint, paragraph};
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct PackageDownloadProps {

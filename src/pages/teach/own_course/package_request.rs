@@ -1,20 +1,20 @@
 //! Describes a course to `static/package.js`, which makes its LMS package.
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::attachment;
+use faultline_platform::content::CardKind;
+use faultline_platform::route::Route;
+use faultline_study::decks::import::toml;
+use faultline_study::decks::{UserDeck, deck_to_topic, printable};
+use faultline_study::exam::Askable;
+use faultline_study::own::draft_tab::Document;
+use faultline_study::own::story_file::{self, Story, StoryStep};
+use faultline_study::problem::ProblemKind;
 use serde_json::{Value, json};
 
 use super::items::{Contents, Entry};
 use super::scored_questions::{PackagedCourse, marked_steps, opened_card_id, step_card_id, story_unit_id};
-use crate::content::CardKind;
-use crate::lab_kit::problem_link;
 use crate::pages::teach::share::file_stem;
-use crate::platform::attachment;
-use crate::platform::route::Route;
-use crate::study::decks::import::toml;
-use crate::study::decks::{UserDeck, deck_to_topic, printable};
-use crate::study::exam::Askable;
-use crate::study::own::draft_tab::Document;
-use crate::study::own::story_file::{self, Story, StoryStep};
-use crate::study::problem::ProblemKind;
 
 /// What the lecturer has chosen for the package.
 #[derive(Clone, PartialEq)]

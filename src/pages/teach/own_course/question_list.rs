@@ -1,19 +1,19 @@
 //! Shows questions to a lecturer: each with its kind, its answers and its place in a list.
 
+use faultline_lab_kit::problem_link;
+use faultline_platform::browser;
+use faultline_platform::content::{Card, CardKind, plain};
+use faultline_platform::format::pluralise;
+use faultline_platform::navigation::use_site;
+use faultline_platform::route::Route;
+use faultline_study::exam::Askable;
+use faultline_study::practice::NumericQuestion;
+use faultline_study::problem::ProblemKind;
+use faultline_ui::icon;
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
-use crate::content::{Card, CardKind, plain};
-use crate::lab_kit::problem_link;
 use crate::pages::teach::own_work::icon_button;
-use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
-use crate::study::exam::Askable;
-use crate::study::practice::NumericQuestion;
-use crate::study::problem::ProblemKind;
-use crate::ui::format::pluralise;
-use crate::ui::icon;
-use crate::ui::widgets::dynamic_text;
 
 /// A card's answers as plain text.
 pub struct CardAnswers {

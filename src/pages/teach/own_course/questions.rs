@@ -3,18 +3,18 @@
 //! They are saved in an exam's query. A deck's cards go by the ids that they have in links, which a course's file carries
 //! to other browsers.
 
+use faultline_platform::content::{TextBundle, Topic};
+use faultline_platform::loader::use_text_bundles;
+use faultline_study::decks::DecksHandle;
+use faultline_study::exam::{Askable, ExamConfig};
+use faultline_study::own::sent_deck::Channel;
+use faultline_ui::dialog::Dialog;
+use faultline_ui::widgets::status;
 use yew::prelude::*;
 
 use super::card_picker::{CardPicker, Offers};
 use super::items::{Contents, Entry};
 use super::question_list::size;
-use crate::content::{TextBundle, Topic};
-use crate::platform::loader::use_text_bundles;
-use crate::study::decks::DecksHandle;
-use crate::study::exam::{Askable, ExamConfig};
-use crate::study::own::sent_deck::Channel;
-use crate::ui::dialog::Dialog;
-use crate::ui::widgets::status;
 
 const TITLE: &str = "Choose the questions";
 

@@ -1,14 +1,13 @@
 //! One item of a course's list, as the lecturer and the students see it.
 
+use faultline_platform::format::pluralise;
+use faultline_platform::{content, course_path};
+use faultline_ui::icon::{self, icon};
 use yew::prelude::*;
 
 use super::items::Entry;
-use crate::content;
 use crate::pages::common::sketches::Sketch;
 use crate::pages::common::thumbnail::thumbnail;
-use crate::platform::course_path;
-use crate::ui::format::pluralise;
-use crate::ui::icon::{self, icon};
 
 const CARDS: Sketch = Sketch {
     view_box: "0 0 170 104",

@@ -1,14 +1,14 @@
 //! The questions that count towards the score of a course's package, under the ids by which an LMS keeps their marks.
 
 use faultline_content::compile_story::story_steps;
+use faultline_platform::content::{self, Answer, Exercise};
+use faultline_study::decks::{CardDraft, DraftKind, UserDeck};
+use faultline_study::exam::Askable;
+use faultline_study::own::sent_deck::Channel;
+use faultline_study::own::story_file::{Story, StoryStep};
+use faultline_study::own::unused_id;
 
 use super::items::{Contents, Entry};
-use crate::content::{self, Answer, Exercise};
-use crate::study::decks::{CardDraft, DraftKind, UserDeck};
-use crate::study::exam::Askable;
-use crate::study::own::sent_deck::Channel;
-use crate::study::own::story_file::{Story, StoryStep};
-use crate::study::own::unused_id;
 
 /// A card, a story's step or a part of a problem. Each is worth one mark.
 #[derive(Debug, Clone, PartialEq, Eq)]

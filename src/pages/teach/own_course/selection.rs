@@ -11,12 +11,12 @@
 use std::collections::BTreeMap;
 
 use faultline_model::prng::short_hash;
+use faultline_platform::content::{self, Card, TextBundle, Topic};
+use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
+use faultline_platform::query_values::{Choices, choice_name, take_choice};
+use faultline_study::exam::{Askable, take_topics, topics_param};
 
-use crate::content::{self, Card, TextBundle, Topic};
 use crate::pages::quiz::topic_picker::toggled;
-use crate::platform::query::{self, QueryParams, QueryWarning, truncate};
-use crate::platform::query_values::{Choices, choice_name, take_choice};
-use crate::study::exam::{Askable, take_topics, topics_param};
 
 /// Filter on the kind of card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -194,8 +194,9 @@ fn take_cards(params: &mut QueryParams, key: &str, all_topics: &[&'static Topic]
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use proptest::prelude::*;
+
+    use super::*;
 
     fn known() -> Vec<&'static Topic> {
         content::published_topics().collect()

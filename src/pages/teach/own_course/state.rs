@@ -3,16 +3,16 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_study::decks::DecksHandle;
+use faultline_study::own::course::{Course, Item, N_ITEMS_MAX};
+use faultline_study::own::draft_tab::{DraftTab, SaveStatus};
+use faultline_study::own::drafts::{DraftStorage, Kind};
+use faultline_study::own::story_file::{self, Story};
+use faultline_study::progress::storage_events::use_storage_listener;
 use yew::prelude::*;
 
 use super::opened_file::OpenedFile;
 use crate::pages::teach::own_work::{new_id, now, save_as_draft};
-use crate::study::decks::DecksHandle;
-use crate::study::own::course::{Course, Item, N_ITEMS_MAX};
-use crate::study::own::draft_tab::{DraftTab, SaveStatus};
-use crate::study::own::drafts::{DraftStorage, Kind};
-use crate::study::own::story_file::{self, Story};
-use crate::study::progress::storage_events::use_storage_listener;
 
 const NO_IDS: &str =
     " Save it as a file again, and use that file from now on: it has the ids that keep students’ progress.";

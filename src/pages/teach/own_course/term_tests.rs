@@ -9,22 +9,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_platform::local_date::Day;
+use faultline_study::backup;
+use faultline_study::class_results::{Inbox, Marker, Source};
+use faultline_study::decks::UserDeck;
+use faultline_study::exam::{Attempt, AttemptTab, Change, ExamConfig, Item, Report, Sitting, exam_id};
+use faultline_study::own::course;
+use faultline_study::own::sent_deck::Channel;
+use faultline_study::progress::Plan;
+use faultline_study::question::Response;
+use faultline_study::testing::{FakeStorage, progress, right_response};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::homework_tests::{COURSE, ExamPage, correct_key, report_text, wrong_choices};
 use super::tests::Browser;
-use crate::platform::local_date::Day;
-use crate::study::backup;
-use crate::study::class_results::{Inbox, Marker, Source};
-use crate::study::decks::UserDeck;
-use crate::study::exam::test_support::{pose, right_response};
-use crate::study::exam::{Attempt, AttemptTab, Change, ExamConfig, Item, Report, Sitting, exam_id};
-use crate::study::own::course;
-use crate::study::own::sent_deck::Channel;
-use crate::study::progress::fault_tests::FakeStorage;
-use crate::study::progress::{Plan, test_support as progress};
-use crate::study::question::Response;
+use crate::pages::quiz::exam::problem_code::pose;
 
 /// The site's questions that homeworks and the package choose from. All have numbers that differ between students.
 const QUESTIONS: [&str; 3] = ["number-parallel", "problem-mission", "number-availability-of-repair"];

@@ -2,6 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use faultline_study::decks::import::toml;
+use faultline_study::decks::{self, CardTexts, DeckCollection, Edit, UserDeck, csv, deck_to_topic};
+use faultline_study::own::course::{Course, Item};
+use faultline_study::own::draft_tab::{Document, DraftTab};
+use faultline_study::own::edit_time::stamp;
+use faultline_study::own::joined::Joined;
+use faultline_study::own::pack::{Source, pack, unpack};
+use faultline_study::own::sent_deck::{self, Channel};
+use faultline_study::own::story_file::{Story, StoryStep};
+use faultline_study::own::story_ids::{former_progress_id, progress_id};
+use faultline_study::own::story_step::rearrange;
+use faultline_study::testing::FakeStorage;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::Value;
@@ -11,18 +23,6 @@ use super::links::{can_be_unpacked, course_query, excerpt_query};
 use super::opened_file::OpenedFile;
 use super::package_request::{PackageSettings, request};
 use crate::pages::teach::own::link_contents::{LinkContents, is_superseded};
-use crate::study::decks::import::toml;
-use crate::study::decks::{self, CardTexts, DeckCollection, Edit, UserDeck, csv, deck_to_topic};
-use crate::study::own::course::{Course, Item};
-use crate::study::own::draft_tab::{Document, DraftTab};
-use crate::study::own::edit_time::stamp;
-use crate::study::own::joined::Joined;
-use crate::study::own::pack::{Source, pack, unpack};
-use crate::study::own::sent_deck::{self, Channel};
-use crate::study::own::story_file::{Story, StoryStep};
-use crate::study::own::story_ids::{former_progress_id, progress_id};
-use crate::study::own::story_step::rearrange;
-use crate::study::progress::fault_tests::FakeStorage;
 
 const WEEK_1: &str = include_str!("../../../../tests/samples/course-week-1.toml");
 const RELEASED: &str = include_str!("../../../../tests/saved/course-file-1.toml");
@@ -307,7 +307,7 @@ fn any_title_gives_a_readable_file_name_and_valid_xml() {
     let pasted = Browser::with_file(include_str!("../../../../tests/samples/course-vertical-tab.toml"));
     assert_eq!(pasted.package()["title"], "Distributed systems Week 6");
     let cards = deck_to_topic(&deck_of(&pasted.contents())).texts.cards;
-    assert_eq!(crate::content::plain(&cards[0].prompt), "Five replicas: how many are a majority?");
+    assert_eq!(faultline_platform::content::plain(&cards[0].prompt), "Five replicas: how many are a majority?");
 }
 
 #[test]
@@ -322,7 +322,7 @@ fn a_deck_of_any_size_opens_from_the_files_that_are_saved() {
         assert!(deck_of(&reopened).cards == cards);
         assert_eq!(can_be_unpacked(&course_query(&reopened.sent(Channel::Link).to_file(), 1)), n_cards == 0);
         for text in [toml::write(&deck_of(&reopened)), csv::for_spreadsheets(&cards)].iter().filter(|_| n_cards > 0) {
-            let text = crate::platform::file_import::plain_text(text.as_bytes()).unwrap();
+            let text = faultline_platform::file_import::plain_text(text.as_bytes()).unwrap();
             assert!(decks::parse("", &text, Default::default()).unwrap().cards == cards);
         }
     }

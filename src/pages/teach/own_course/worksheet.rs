@@ -1,13 +1,13 @@
 //! The printable worksheet. The style sheet shows it only on paper.
 
+use faultline_platform::content::{Card, Inline, Topic};
+use faultline_study::export;
+use faultline_study::practice::NumericQuestion;
+use faultline_study::shuffle::printed_order;
+use faultline_ui::rich_text::definition;
 use yew::prelude::*;
 
 use super::selection::Entry;
-use crate::content::{Card, Inline, Topic};
-use crate::study::export;
-use crate::study::practice::NumericQuestion;
-use crate::study::shuffle::printed_order;
-use crate::ui::rich_text::definition;
 
 /// Renders the printable worksheet.
 pub fn worksheet(cards: &[Entry], sources: &[&'static Topic], has_answers: bool) -> Html {

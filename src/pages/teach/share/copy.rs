@@ -1,15 +1,14 @@
 //! A button that copies a text, and says whether that worked.
 
+use faultline_platform::attachment::is_attached;
+use faultline_platform::browser;
+use faultline_platform::format::format_thousands;
+use faultline_platform::navigation::Site;
+use faultline_study::own::pack::LINK_SAFE;
+use faultline_ui::widgets::{dynamic_text, placeholder};
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-use crate::platform::attachment::is_attached;
-use crate::platform::browser;
-use crate::platform::navigation::Site;
-use crate::study::own::pack::LINK_SAFE;
-use crate::ui::format::format_thousands;
-use crate::ui::widgets::{dynamic_text, placeholder};
 
 const NOT_COPIED: &str = "The browser did not allow copying. Copy the text here:";
 

@@ -2,28 +2,27 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::settings::setting::EmbedOption;
+use faultline_platform::browser;
+use faultline_platform::content::{self, OwnStory};
+use faultline_platform::navigation::{Link, Site};
+use faultline_platform::number::Quantity;
+use faultline_platform::query::{QueryWarning, truncate, value_of};
+use faultline_platform::query_values::{Choices, choice_name};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_ui::notice::query_warnings;
+use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::widgets::{checkbox, hint, select};
 use yew::prelude::*;
 
 use super::copy::CopyButton;
 use super::halves;
 use super::link::{TOO_LONG, is_too_long};
 use super::preview::Preview;
-use crate::content::{self, OwnStory};
-use crate::labs::EmbedOption;
 use crate::pages::teach::embed_snippet::markup::{iframe_url, oembed_url};
 use crate::pages::teach::embed_snippet::platforms::{HostPlatform, PLATFORMS, Snippet};
 use crate::pages::teach::embed_snippet::{EmbedConfig, THEMES, Theme, parse_height};
-use crate::platform::browser;
-use crate::platform::navigation::{Link, Site};
-use crate::platform::number::Quantity;
-use crate::platform::query::value_of;
-use crate::platform::query::{QueryWarning, truncate};
-use crate::platform::query_values::{Choices, choice_name};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::ui::notice::query_warnings;
-use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{checkbox, hint, select};
 
 const SINGLE_FILE: &str = "Other pages can’t load Faultline from this file. Put the site on a web server, and open it \
                            there to copy the code.";

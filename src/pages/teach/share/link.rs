@@ -1,21 +1,21 @@
 //! The outputs Link and Present.
 
+use faultline_lab_kit::page_state::scene_query;
+use faultline_platform::attachment::{EDIT, NEW_DRAFT};
+use faultline_platform::browser;
+use faultline_platform::embed::is_embedded;
+use faultline_platform::navigation::{Link, Location, Site};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_study::own::pack::LINK_MAX;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::presenter_link::{KEY, ON, PRESENT};
+use faultline_ui::widgets::hint;
 use yew::prelude::*;
 
 use super::copy::{CopyButton, link_field, local_warning};
 use super::halves;
 use super::preview::Preview;
-use crate::lab_kit::page_state::scene_query;
-use crate::platform::attachment::{EDIT, NEW_DRAFT};
-use crate::platform::browser;
-use crate::platform::embed::is_embedded;
-use crate::platform::navigation::{Link, Location, Site};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::study::own::pack::LINK_MAX;
-use crate::ui::icon::{self, icon};
-use crate::ui::presenter_link::{KEY, ON, PRESENT};
-use crate::ui::widgets::hint;
 
 const LAPTOP: (u32, u32) = (1_280, 800);
 const PROJECTOR: (u32, u32) = (1_280, 720);

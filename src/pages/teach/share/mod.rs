@@ -8,19 +8,19 @@ mod picture;
 mod preview;
 mod worksheet;
 
+use faultline_platform::browser;
+use faultline_platform::content::OwnStory;
+use faultline_platform::embed::is_embedded;
+use faultline_platform::navigation::use_site;
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_ui::dialog::Dialog;
+use faultline_ui::icon::{self, icon};
+use faultline_ui::widgets::{hint, radio_group};
 use yew::prelude::*;
 
 pub use self::embed::Builder;
 use super::embed_snippet::EmbedConfig;
-use crate::content::OwnStory;
-use crate::platform::browser;
-use crate::platform::embed::is_embedded;
-use crate::platform::navigation::use_site;
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::ui::dialog::Dialog;
-use crate::ui::icon::{self, icon};
-use crate::ui::widgets::{hint, radio_group};
 
 const FILE_NAME_MAX: usize = 40;
 

@@ -1,18 +1,18 @@
 //! The output Picture. `static/picture.js` reads the pictures off the page, or off a hidden frame with the same run as
 //! an open question, because only the page knows what each lab hides then.
 
+use faultline_platform::navigation::{Site, use_site};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+use faultline_platform::{browser, embed};
+use faultline_ui::presenter_link;
+use faultline_ui::widgets::{checkbox, error_message, select, status};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::halves;
-use crate::platform::navigation::{Site, use_site};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
-use crate::platform::{browser, embed};
-use crate::ui::presenter_link;
-use crate::ui::widgets::{checkbox, error_message, select, status};
 
 const SCRIPT: &str = "faultline-picture";
 

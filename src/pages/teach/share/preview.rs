@@ -1,12 +1,11 @@
 //! The real page in a frame of the target's size, scaled down if the dialogue has less room.
 
+use faultline_platform::embed::is_embedded;
+use faultline_platform::navigation::use_site;
+use faultline_ui::widgets::{dynamic_text, hint};
 use gloo::events::EventListener;
 use web_sys::HtmlElement;
 use yew::prelude::*;
-
-use crate::platform::embed::is_embedded;
-use crate::platform::navigation::use_site;
-use crate::ui::widgets::{dynamic_text, hint};
 
 #[derive(Properties, PartialEq)]
 pub struct PreviewProps {

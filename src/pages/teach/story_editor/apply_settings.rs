@@ -1,5 +1,8 @@
 //! The button that applies a changed setting to a step and to those after it.
 
+use faultline_platform::format::join_words;
+use faultline_study::own::story_step::{StepKind, kind, scene};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::bench::Desk;
@@ -7,9 +10,6 @@ use super::capture::scene_on_screen;
 use super::form::focus_first_field;
 use super::later_steps::{SettingEdit, changed_settings, with_settings};
 use super::state::Place;
-use crate::study::own::story_step::{StepKind, kind, scene};
-use crate::ui::format::join_words;
-use crate::ui::widgets::dynamic_text;
 
 #[derive(Properties)]
 pub struct ApplySettingsProps {

@@ -3,21 +3,21 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::layout::run_handle::RunHandle;
+use faultline_lab_kit::page_state::{Cause, Move};
 use faultline_model::tick::Tick;
+use faultline_platform::content::{Answer, Exercise, ExerciseScene, LabExercises};
+use faultline_platform::query::{Query, is_live, with_value};
+use faultline_study::own::story_step::{self, QUESTION_VIEW, kind};
+use faultline_ui::portal::Portal;
+use faultline_ui::widgets::use_is_mounted;
+use faultline_viz::playback::{PlaySegment, Playhead};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::capture::{end_of, events_since, pause_time, stopped_at};
 use super::state::{Editor, Place};
 use super::{film, form, happened};
-use crate::content::{Answer, Exercise, ExerciseScene, LabExercises};
-use crate::lab_kit::layout::run_handle::RunHandle;
-use crate::lab_kit::page_state::{Cause, Move};
-use crate::platform::query::{Query, is_live, with_value};
-use crate::study::own::story_step::{self, QUESTION_VIEW, kind};
-use crate::ui::portal::Portal;
-use crate::ui::widgets::use_is_mounted;
-use crate::viz::playback::{PlaySegment, Playhead};
 
 /// The number of requests for which a live run plays on after an action: a write, and the read that follows it.
 const N_REQUESTS_PLAYED: usize = 2;

@@ -1,20 +1,20 @@
 //! Reads a step off the lab: its run, and the words that the run suggests.
 
+use faultline_lab_kit::layout::run_handle::{LiveEvents, LiveRequest, RunHandle};
+use faultline_lab_kit::page_state::scene::end_time;
+use faultline_lab_kit::settings::setting::FINGERPRINT_KEY;
+use faultline_lab_kit::sim::strings::REPLIED_FIRST;
 use faultline_model::tick::Tick;
+use faultline_platform::browser;
+use faultline_platform::content::ExerciseScene;
+use faultline_platform::query::{Query, is_live, value_of, with_value, without_final_pause};
+use faultline_study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
+use faultline_viz::cluster::view_model::OpStatus;
 use percent_encoding::percent_decode_str;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use crate::content::ExerciseScene;
-use crate::lab_kit::layout::run_handle::{LiveEvents, LiveRequest, RunHandle};
-use crate::lab_kit::page_state::scene::end_time;
-use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
-use crate::lab_kit::sim::strings::REPLIED_FIRST;
 use crate::labs;
-use crate::platform::browser;
-use crate::platform::query::{Query, is_live, value_of, with_value, without_final_pause};
-use crate::study::own::story_step::{BUTTON_MAX, Proposal, StepRun, TEXT_MAX};
-use crate::viz::cluster::view_model::OpStatus;
 
 /// The longest value that a button names, in characters.
 const NAMED_VALUE_MAX: usize = 10;
@@ -212,9 +212,10 @@ pub fn pause_time(requests: &[LiveRequest], since: Tick, n: usize) -> Option<Tic
 
 #[cfg(test)]
 mod tests {
+    use faultline_platform::content;
+    use faultline_platform::query::encode_query;
+
     use super::*;
-    use crate::content;
-    use crate::platform::query::encode_query;
 
     #[test]
     fn a_step_can_hold_every_scene_of_the_course() {

@@ -1,16 +1,17 @@
 //! The row of all steps, each with its picture, its kind and the start of its text.
 
+use faultline_lab_kit::descriptor::StaticViewProps;
+use faultline_platform::query::encode_query;
+use faultline_study::own::story_file::StoryStep;
+use faultline_study::own::story_step::{kind, problem, scene};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::lazy::{Fetch, LazyView, use_lazy_when};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::capture::without_fingerprint;
 use super::state::{Editor, Place};
-use crate::labs::{self, StaticViewProps};
-use crate::platform::query::encode_query;
-use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{kind, problem, scene};
-use crate::ui::icon::{self, icon};
-use crate::ui::lazy::{Fetch, LazyView, use_lazy_when};
-use crate::ui::widgets::dynamic_text;
+use crate::labs;
 
 #[derive(Properties, PartialEq)]
 pub struct FilmProps {

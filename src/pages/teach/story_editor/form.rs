@@ -1,5 +1,8 @@
 //! The form beside the picture: for a new step, for the open one, or for "What you learned".
 
+use faultline_platform::browser;
+use faultline_study::own::story_step::TEXT_MAX;
+use faultline_ui::widgets::{dynamic_text, hint, placeholder};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -7,9 +10,6 @@ use super::bench::Desk;
 use super::new_step::new_step;
 use super::state::{Editor, Place};
 use super::step_form::{step_form, tools};
-use crate::platform::browser;
-use crate::study::own::story_step::TEXT_MAX;
-use crate::ui::widgets::{dynamic_text, hint, placeholder};
 
 const N_LEARNED: usize = 3;
 

@@ -2,21 +2,21 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::goals::{Condition, Judge};
+use faultline_lab_kit::layout::run_handle::RunHandle;
+use faultline_lab_kit::settings::setting::EmbedOption;
+use faultline_platform::content::{Answer, Requirement, strip_terms};
+use faultline_study::own::story_file::StoryStep;
+use faultline_study::own::story_step::{Limit, add_limit, scene};
+use faultline_study::practice::answer::authored::{self, Amount};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::widgets::{dynamic_text, hint, select};
 use yew::prelude::*;
 
 use super::bench::Desk;
 use super::state::Editor;
-use crate::content::{Answer, Requirement, strip_terms};
-use crate::lab_kit::goals::{Condition, Judge};
-use crate::lab_kit::layout::run_handle::RunHandle;
-use crate::labs::EmbedOption;
 use crate::pages::teach::own_work::{lockable, removal_button};
-use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{Limit, add_limit, scene};
-use crate::study::practice::answer::authored::{self, Amount};
-use crate::ui::icon::{self, icon};
-use crate::ui::text_field::{InputValue, TextField, Validator, error_sentence};
-use crate::ui::widgets::{dynamic_text, hint, select};
 
 /// The task of a goal with conditions, which students see below it.
 const MEET_CONDITIONS: &str = "Change the system until it meets this goal.";

@@ -1,18 +1,18 @@
 //! The row below the picture: what happens in the step, and the switch between a question and its answer.
 
+use faultline_lab_kit::layout::run_handle::{LiveAction, LiveRequest};
 use faultline_model::tick::Tick;
+use faultline_platform::format::pluralise;
+use faultline_platform::query::is_live;
+use faultline_study::own::story_file::StoryStep;
+use faultline_study::own::story_step::{kind, scene};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::widgets::{dynamic_text, radio_group};
 use yew::prelude::*;
 
 use super::bench::Desk;
 use super::capture::{decoded, end_of, events_since, scene_on_screen, stopped_at};
 use super::state::Place;
-use crate::lab_kit::layout::run_handle::{LiveAction, LiveRequest};
-use crate::platform::query::is_live;
-use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{kind, scene};
-use crate::ui::format::pluralise;
-use crate::ui::icon::{self, icon};
-use crate::ui::widgets::{dynamic_text, radio_group};
 
 /// The most requests that the row lists. Earlier ones are counted.
 const N_LISTED_MAX: usize = 4;

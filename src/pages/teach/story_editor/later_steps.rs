@@ -3,15 +3,15 @@
 //! A live run is replayed, and its outcome is what the clients get. Any other run is a result of its settings as a
 //! whole, so each step that takes the setting is flagged. A later step's own value for the setting stays.
 
+use faultline_lab_kit::layout::run_handle::{LiveRequest, Replay};
 use faultline_model::tick::{Tick, parse_duration};
+use faultline_platform::query::{encode_query, is_live, value_of, with_value};
+use faultline_study::own::story_file::StoryStep;
+use faultline_study::own::story_step::{self, StepKind, kind, scene, starts_new_run};
 
 use super::capture::{REPLIES_FIRST, decoded, end_of, proposed_sentence, without_fingerprint};
 use super::happened::start_of;
-use crate::lab_kit::layout::run_handle::{LiveRequest, Replay};
 use crate::pages::teach::own_work::lockable;
-use crate::platform::query::{encode_query, is_live, value_of, with_value};
-use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{self, StepKind, kind, scene, starts_new_run};
 
 /// The query key of a live run's timed changes, such as `70.6ms r=2;80ms w=3`.
 const CHANGES: &str = "set";
@@ -157,17 +157,16 @@ fn has_same_results(before: &[LiveRequest], after: &[LiveRequest]) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use faultline_study::own::draft_tab::Document;
+    use faultline_study::own::story_file::Story;
+
     use super::*;
-    use crate::lab_kit::cluster_page::events::replay;
-    use crate::labs::quorum::Spec as QuorumConfig;
-    use crate::study::own::draft_tab::Document;
-    use crate::study::own::story_file::Story;
 
     /// Applies a setting to a story in which B crashes in step 2, R becomes 2 in step 3, and step 4 is a goal.
     fn applied(first: usize, setting: &str) -> Result<Vec<StoryStep>, String> {
         let steps = Story::parse(include_str!("../../../../tests/saved/story-1.toml")).unwrap().steps;
         let edits = changed_settings("quorum", scene(&steps[first]), &format!("live=200ms&set=150ms {setting}"));
-        with_settings(&steps, first, &edits, Some(replay::<QuorumConfig>))
+        with_settings(&steps, first, &edits, lab_quorum::ENTRY.descriptor.replay)
     }
 
     fn flags(steps: &[StoryStep]) -> Vec<bool> {

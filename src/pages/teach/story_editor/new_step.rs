@@ -1,6 +1,13 @@
 //! The form for a picture that is not part of the story yet. It adds the picture as a step, or gives it to one.
 
+use faultline_lab_kit::layout::run_handle::RunHandle;
 use faultline_model::tick::Tick;
+use faultline_platform::query::is_live;
+use faultline_study::own::story_copy::copy_into;
+use faultline_study::own::story_file::{N_STEPS_MAX, StoryStep};
+use faultline_study::own::story_step::{self, StepKind, kind, rearrange, scene, set_run};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::apply_settings::ApplySettings;
@@ -9,14 +16,7 @@ use super::capture::{self, continues, end_of, events_since, scene_on_screen, ste
 use super::form::focus_first_field;
 use super::happened::{start_of, stretch};
 use super::state::Place;
-use crate::lab_kit::layout::run_handle::RunHandle;
 use crate::pages::teach::own_work::new_id;
-use crate::platform::query::is_live;
-use crate::study::own::story_copy::copy_into;
-use crate::study::own::story_file::{N_STEPS_MAX, StoryStep};
-use crate::study::own::story_step::{self, StepKind, kind, rearrange, scene, set_run};
-use crate::ui::icon::{self, icon};
-use crate::ui::widgets::dynamic_text;
 
 /// Renders the form that adds the picture as a step at `index`. It `has_origin` if the author got it by changing the
 /// picture of the step before.

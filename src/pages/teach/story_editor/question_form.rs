@@ -1,14 +1,14 @@
 //! The fields of a step that asks for a choice or a number.
 
 use faultline_content::story::{NumberAnswer, StepOutcome};
+use faultline_study::own::story_file::StoryStep;
+use faultline_study::own::story_step::{CHOICE_MAX, N_CHOICES, number_problem};
+use faultline_ui::widgets::error_message;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::form::{text_area, text_line};
 use super::state::Editor;
-use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{CHOICE_MAX, N_CHOICES, number_problem};
-use crate::ui::widgets::error_message;
 
 pub fn fields(editor: &Editor, step: &StoryStep) -> Html {
     // The picture shows what students see while they read the text that is being written.

@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_study::own::draft_tab::{DraftTab, SaveStatus};
+use faultline_study::own::drafts::DraftStorage;
+use faultline_study::own::story_file::{Story, StoryStep};
 use yew::prelude::*;
 
 use crate::pages::teach::own_work::now;
-use crate::study::own::draft_tab::{DraftTab, SaveStatus};
-use crate::study::own::drafts::DraftStorage;
-use crate::study::own::story_file::{Story, StoryStep};
 
 /// What the form beside the picture is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

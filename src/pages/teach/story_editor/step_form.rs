@@ -1,5 +1,9 @@
 //! The form for the open step: its kind, its texts, and the buttons that move and delete it.
 
+use faultline_study::own::story_file::StoryStep;
+use faultline_study::own::story_step::{self, BUTTON_MAX, StepKind, kind, rearrange, scene, set_run, starts_new_run};
+use faultline_ui::icon;
+use faultline_ui::widgets::{dynamic_text, hint, radio_group};
 use yew::prelude::*;
 
 use super::bench::Desk;
@@ -11,10 +15,6 @@ use super::new_step::{plays, wait_for_run};
 use super::question_form;
 use super::state::{Editor, Place};
 use crate::pages::teach::own_work::{icon_button, removal_button};
-use crate::study::own::story_file::StoryStep;
-use crate::study::own::story_step::{self, BUTTON_MAX, StepKind, kind, rearrange, scene, set_run, starts_new_run};
-use crate::ui::icon;
-use crate::ui::widgets::{dynamic_text, hint, radio_group};
 
 pub fn tools(editor: &Editor, index: usize) -> Html {
     let on_earlier = (index > 0).then(|| on_move(editor, index, index - 1));

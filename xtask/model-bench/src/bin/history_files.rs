@@ -4,7 +4,7 @@
 use std::time::Instant;
 use std::{env, fs};
 
-use faultline::platform::history_file::{self, Choices};
+use faultline_platform::history_file::{self, Choices};
 use faultline_model::consistency::{FULL_BUDGET, Model, assess};
 
 fn main() {

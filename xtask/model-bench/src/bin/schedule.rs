@@ -5,8 +5,8 @@ use std::fmt::Write;
 use std::hint::black_box;
 use std::sync::OnceLock;
 
-use faultline::study::progress::Progress;
-use faultline::study::scheduler::{LocalTime, Schedule};
+use faultline_study::progress::Progress;
+use faultline_study::scheduler::{LocalTime, Schedule};
 
 const N_CARDS: u64 = 2_000;
 const N_REVIEWS: u64 = 20;

@@ -3,20 +3,20 @@
 mod formulas;
 mod notes;
 
+use faultline_platform::browser;
+use faultline_platform::content::{self, Card, Distractor, Inline, TextBundle, Topic};
+use faultline_platform::format::pluralise;
+use faultline_platform::loader::use_text_bundles;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::progress::activity::use_activity;
+use faultline_study::progress::use_progress;
+use faultline_ui::rich_text::definition;
+use faultline_ui::widgets::{dynamic_text, hint};
 use yew::prelude::*;
 
 use self::notes::{OwnMistake, TopicNotes, own_mistakes};
-use crate::content::{self, Card, Distractor, Inline, TextBundle, Topic};
 use crate::pages::quiz::due::use_study_scope;
-use crate::platform::browser;
-use crate::platform::loader::use_text_bundles;
-use crate::platform::navigation::Link;
-use crate::platform::route::Route;
-use crate::study::progress::activity::use_activity;
-use crate::study::progress::use_progress;
-use crate::ui::format::pluralise;
-use crate::ui::rich_text::definition;
-use crate::ui::widgets::{dynamic_text, hint};
 
 const NO_MISTAKES: &str = "What you miss in these topics will come first here. Mistakes in other topics are left out.";
 

@@ -1,12 +1,13 @@
 //! Gathers a revision sheet's entries from the cards and the glossary, which must have loaded.
 
+use faultline_platform::content::{self, Card, CardKind, Distractor, Inline, Misconception, Term, TextBundle, Topic};
+use faultline_study::practice::NumericQuestion;
+use faultline_study::problem::ProblemKind;
+use faultline_study::problem::results::{Drill, missed};
+use faultline_study::progress::activity::Activity;
+use faultline_study::progress::{Mastery, Progress};
+
 use super::formulas::written;
-use crate::content::{self, Card, CardKind, Distractor, Inline, Misconception, Term, TextBundle, Topic};
-use crate::study::practice::NumericQuestion;
-use crate::study::problem::ProblemKind;
-use crate::study::problem::results::{Drill, missed};
-use crate::study::progress::activity::Activity;
-use crate::study::progress::{Mastery, Progress};
 
 /// The seed of the numbers with which a missed calculation is shown.
 const EXAMPLE_SEED: u64 = 1;
@@ -139,9 +140,10 @@ fn distinct<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_study::progress::Review;
+    use faultline_study::testing::activity;
+
     use super::*;
-    use crate::study::progress::Review;
-    use crate::study::progress::activity::activity;
 
     #[test]
     fn every_topic_has_definitions_and_traps() {

@@ -1,12 +1,12 @@
 //! The fields of one card in the deck editor. Unsaved input survives re-renders.
 
+use faultline_platform::browser;
+use faultline_study::decks::{CardDraft, CardTexts, DraftKind, N_DISTRACTORS_MAX};
+use faultline_ui::widgets::{dynamic_text, hint, placeholder};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::pending::{EditorContext, PendingEdit};
-use crate::platform::browser;
-use crate::study::decks::{CardDraft, CardTexts, DraftKind, N_DISTRACTORS_MAX};
-use crate::ui::widgets::{dynamic_text, hint, placeholder};
 
 /// One of a card's editable texts.
 #[derive(Clone, Copy, PartialEq)]

@@ -8,14 +8,13 @@ mod pending;
 
 use std::rc::Rc;
 
+use faultline_platform::browser;
+use faultline_study::decks::{CardDraft, DecksHandle, UserDeck};
+use faultline_ui::widgets::{button, hint, message, placeholder};
 use gloo::events::EventListener;
+use pending::{EditStatus, EditorContext};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-use crate::platform::browser;
-use crate::study::decks::{CardDraft, DecksHandle, UserDeck};
-use crate::ui::widgets::{button, hint, message, placeholder};
-use pending::{EditStatus, EditorContext};
 
 /// Number of cards shown initially and added by "Show more cards". Rendering two thousand at once is too slow on a
 /// phone.

@@ -3,10 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_platform::query::truncate;
+use faultline_study::decks::{CardDraft, CardTexts, DecksHandle, Edit, UserDeck};
 use yew::prelude::*;
-
-use crate::platform::query::truncate;
-use crate::study::decks::{CardDraft, CardTexts, DecksHandle, Edit, UserDeck};
 
 /// Unsaved input for a card.
 #[derive(Clone, PartialEq)]

@@ -1,12 +1,12 @@
 //! An imported card beside an old card, with the question whether they are the same.
 
+use faultline_platform::browser;
+use faultline_study::decks::CardDraft;
+use faultline_study::decks::matching::{DeckMatching, MatchVerdict};
+use faultline_ui::widgets::{button, hint, paragraph, placeholder, select};
 use yew::prelude::*;
 
 use super::ReviewContext;
-use crate::platform::browser;
-use crate::study::decks::CardDraft;
-use crate::study::decks::matching::{DeckMatching, MatchVerdict};
-use crate::ui::widgets::{button, hint, paragraph, placeholder, select};
 
 /// Maximum length of a question in the drop-down, in characters.
 const OPTION_MAX: usize = 120;

@@ -5,13 +5,12 @@ mod comparison;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use faultline_platform::browser;
+use faultline_platform::format::{counted, format_thousands};
+use faultline_study::decks::matching::{DeckMatching, MatchVerdict, Tally};
+use faultline_study::decks::{CardDraft, UserDeck};
+use faultline_ui::widgets::{button, dynamic_text, error_message, hint, placeholder, status};
 use yew::prelude::*;
-
-use crate::platform::browser;
-use crate::study::decks::matching::{DeckMatching, MatchVerdict, Tally};
-use crate::study::decks::{CardDraft, UserDeck};
-use crate::ui::format::{counted, format_thousands};
-use crate::ui::widgets::{button, dynamic_text, error_message, hint, placeholder, status};
 
 /// How many cards of a list are shown at first, and added by "Show more".
 const PAGE_SIZE: usize = 20;

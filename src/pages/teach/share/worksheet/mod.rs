@@ -6,6 +6,11 @@ mod task;
 
 use std::rc::Rc;
 
+use faultline_platform::browser;
+use faultline_platform::format::join_words;
+use faultline_platform::navigation::use_site;
+use faultline_platform::share_request::ShareRequest;
+use faultline_ui::widgets::{checkbox, hint, status};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -13,11 +18,6 @@ use self::paper::{PrintedTask, sheet};
 use self::task::{WorksheetTask, tasks};
 use super::halves;
 use super::picture::{Drawn, Picture, save};
-use crate::platform::browser;
-use crate::platform::navigation::use_site;
-use crate::platform::share_request::ShareRequest;
-use crate::ui::format::join_words;
-use crate::ui::widgets::{checkbox, hint, status};
 
 const HAND_OUT_IN_TURN: &str =
     "A later picture or sentence may answer an earlier question. Print on one side, and hand the pages out in turn.";

@@ -1,11 +1,11 @@
 //! The worksheet as it is printed.
 
+use faultline_platform::share_request::ShareRequest;
 use yew::prelude::*;
 
 use super::task::{WorksheetTask, last_sentences};
 use crate::pages::teach::byline::credit;
 use crate::pages::teach::share::picture::{Drawn, Picture};
-use crate::platform::share_request::ShareRequest;
 
 /// A task that the lecturer has ticked, with its picture once that is drawn.
 pub type PrintedTask<'a> = (&'a WorksheetTask, Option<&'a Drawn>);

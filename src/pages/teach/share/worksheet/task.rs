@@ -3,15 +3,16 @@
 //! A lecturer's sentences come before the task that they lead to. Those of a built-in story are left out, because they
 //! explain the answer before them.
 
-use crate::content::{self, Answer, Exercise, PAPER_TASKS, strip_terms};
-use crate::lab_kit::guide::choices::choice_order;
-use crate::lab_kit::settings::setting::FINGERPRINT_KEY;
+use faultline_lab_kit::guide::choices::choice_order;
+use faultline_lab_kit::settings::setting::FINGERPRINT_KEY;
+use faultline_platform::content::{self, Answer, Exercise, PAPER_TASKS, strip_terms};
+use faultline_platform::navigation::Site;
+use faultline_platform::query::{Query, encode_query, with_value};
+use faultline_platform::route::Route;
+use faultline_platform::share_request::ShareRequest;
+
 use crate::pages::teach::own_work::lockable;
 use crate::pages::teach::share::picture::{Drawn, concealed_url, draw_for_paper, has_frames, question_url, still_url};
-use crate::platform::navigation::Site;
-use crate::platform::query::{Query, encode_query, with_value};
-use crate::platform::route::Route;
-use crate::platform::share_request::ShareRequest;
 
 const ANY_SOLUTION: &str = "Any change that meets the goal is correct.";
 

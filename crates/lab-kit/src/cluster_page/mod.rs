@@ -1,0 +1,159 @@
+//! The page of every lab that runs the simulator.
+//!
+//! It shows either a live run ([`crate::live`]) or a finite scenario, whose clients stop. Both use the same
+//! renderer, clock and controls, and only `staged` knows how they differ. Most stories are live runs, so the code for
+//! finite scenarios is part of a lab's [rest](crate::rest).
+//!
+//! - `playback` runs the scene and moves the playhead
+//! - `page` handles the presses and the sliders, and `dispatch` and `restart` turn those into changes of the scene
+//! - `stage` draws the run, and `tabs` has its details
+
+pub mod dispatch;
+mod earlier_run;
+pub mod events;
+mod history_strip;
+mod leader_button;
+mod live_diagram;
+mod live_sections;
+mod page;
+mod playback;
+mod replay_notice;
+pub mod restart;
+mod spec;
+mod stage;
+mod staged;
+mod tabs;
+mod timed_controls;
+mod timeline;
+
+use std::rc::Rc;
+
+use faultline_ui::memo::{MemoKey, use_stable_callback};
+use faultline_ui::widgets::placeholder;
+use faultline_viz::cluster::actions::UserActionKind;
+use faultline_viz::fault_menu::ControlsState;
+use yew::prelude::*;
+
+use self::dispatch::suggestion;
+use self::earlier_run::use_earlier_runs;
+pub use self::leader_button::leader_button;
+pub use self::page::Page;
+use self::playback::{moves_that_keep_progress, use_playback};
+use self::replay_notice::use_replay_notice;
+pub use self::spec::{ClusterRest, ClusterSpec, SharedRest};
+pub use self::timed_controls::timed_controls;
+use crate::controls::Controls;
+use crate::controls::lockable::lockable;
+use crate::frame::PageSlots;
+use crate::layout::use_layout;
+use crate::live::LiveLab;
+use crate::page_state::session::{Session, use_session};
+use crate::page_state::{FAULTS_KEY, Mode};
+use crate::rest::use_rest;
+use crate::why::use_why;
+
+#[derive(Properties)]
+pub struct ClusterPageProps<C: LiveLab> {
+    pub spec: &'static ClusterSpec<C>,
+}
+
+/// Always equal, because a lab has only one spec.
+impl<C: LiveLab> PartialEq for ClusterPageProps<C> {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+/// The page of a simulator lab.
+#[component]
+pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>) -> Html {
+    let page = use_page(spec);
+    let staged = &page.playback.staged;
+
+    // Memoised controls and parts of the picture keep their handlers.
+    let on_press = use_stable_callback(page.handler(Page::press));
+    let on_set = use_stable_callback(page.handler(Page::set));
+    let session_at_playhead = staged.session_at_playhead(&page, on_set, &on_press);
+
+    let stage = staged.stage(&page, &session_at_playhead.config, &on_press);
+    let mut controls = use_controls(spec, &page, &session_at_playhead);
+    if let (Some(stage), Some(rule)) = (&stage, C::RULE) {
+        controls.result = Some(stage.rule(rule));
+    }
+    let stage_slots =
+        stage.map_or_else(|| page.loading_slots(), |stage| stage.slots(&page, &session_at_playhead.config));
+
+    let sim_page = page.for_tabs(session_at_playhead);
+    let menu = staged.menu(&page, sim_page.as_ref(), on_press);
+    let tabs = sim_page.map_or_else(placeholder, |sim_page| page.rest.view(|rest| (rest.tabs)(&sim_page)));
+    let fingerprint = staged::use_fingerprint(&page);
+
+    let slots = PageSlots {
+        class: spec.class,
+        aria_labels: ["The system", "Guide and controls"],
+        fingerprint: fingerprint.as_deref(),
+        is_picture_tall: C::IS_TALL && !page.layout.viewport.is_narrow,
+        is_stale: staged.run().is_none(),
+        playhead: Some(page.playback.playhead.clone()),
+        play_prompt: controls.prompt.or_else(|| staged.play_prompt(&page)),
+        controls,
+        selection: menu.map(|menu| lockable(FAULTS_KEY, menu)),
+        tabs,
+        ..stage_slots
+    };
+    page.layout.view(&page.session, page.why.fill(slots))
+}
+
+/// Gathers the page's state, and runs its scene.
+#[hook]
+fn use_page<C: LiveLab>(spec: &'static ClusterSpec<C>) -> Page<C> {
+    let mut session = use_session::<C>();
+    let suggested = suggestion(&session.state);
+    if let Some(UserActionKind::Set(key, _)) = suggested {
+        session.highlight(key);
+    }
+
+    let mut layout = use_layout(&session);
+    let rest = use_rest(spec.rest, &layout);
+    let playback = use_playback(&session, &layout, &rest);
+    layout.on_move = moves_that_keep_progress(&session, &playback.playhead);
+
+    let notice_span = use_replay_notice(&session, &playback.playhead);
+    let earlier_runs = use_earlier_runs(&session);
+    let selection = use_selection(&layout.mode);
+    let shows_routine = use_state(|| false);
+
+    // Play has the history chart and "Why?" on screen.
+    let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
+    let on_screen = playback.staged.on_screen(&session, &playback);
+    let why = use_why(loaded.and_then(|rest| rest.why), &session, &layout, &playback.playhead, on_screen);
+
+    Page { session, layout, rest, playback, suggested, notice_span, earlier_runs, selection, shows_routine, why }
+}
+
+/// Returns the part of the picture that is selected. A challenge opens without the menu of the scene before.
+#[hook]
+fn use_selection(mode: &Mode) -> UseStateHandle<ControlsState> {
+    let selection = use_state_eq(ControlsState::default);
+
+    let challenge = if let Mode::Challenge { exercise, .. } = mode { Some(exercise.id.clone()) } else { None };
+    let setter = selection.setter();
+    use_effect_with(challenge, move |challenge| {
+        if challenge.is_some() {
+            setter.set(ControlsState::default());
+        }
+    });
+
+    selection
+}
+
+/// Returns the lab's controls for the session at the playhead. Playback does not render them again.
+#[hook]
+fn use_controls<C: LiveLab>(spec: &'static ClusterSpec<C>, page: &Page<C>, current: &Session<C>) -> Controls {
+    let rest = page.rest.get();
+    let controls = rest.map_or(spec.controls, |rest| rest.controls);
+
+    let memo_key = MemoKey::new((current.memo_key(), current.actions_so_far().len(), rest.is_some()));
+    let memoised = use_memo(memo_key, |memo_key| controls(current).memoised(memo_key));
+    Rc::unwrap_or_clone(memoised)
+}

@@ -1,0 +1,63 @@
+//! The parts that a simulator lab supplies to its page.
+
+use faultline_model::tick::Tick;
+use yew::Html;
+
+use super::history_strip::{StripProps, history_strip};
+use super::page::Page;
+use super::restart::{NewSetting, restart};
+use super::stage::{MenuProps, server_menu};
+use crate::controls::Controls;
+use crate::live::{LiveLab, fingerprint};
+use crate::page_state::session::Session;
+use crate::rest::LazyRest;
+use crate::sim::finite::FiniteRun;
+use crate::sim::page::SimPage;
+use crate::why::RenderWhy;
+
+/// What a lab supplies to its page, besides its [`LiveLab`] implementation.
+pub struct ClusterSpec<C: LiveLab> {
+    /// The lab's CSS class.
+    pub class: &'static str,
+    /// Returns the controls of the lab's first screen.
+    pub controls: fn(&Session<C>) -> Controls,
+    pub rest: &'static LazyRest<ClusterRest<C>>,
+}
+
+/// What the first screen of a simulator lab does without.
+pub struct ClusterRest<C: LiveLab> {
+    /// Returns all the lab's controls, in place of [`ClusterSpec::controls`].
+    pub controls: fn(&Session<C>) -> Controls,
+    /// Runs a finite scenario.
+    pub finite: fn(&C, is_narrow: bool) -> FiniteRun,
+    /// The menu of faults and requests in a finite scenario.
+    pub action_menu: fn(&SimPage<C>) -> Html,
+    pub tabs: fn(&SimPage<C>) -> Html,
+    /// `None` if the lab has no requests to explain.
+    pub why: Option<RenderWhy<C>>,
+    pub shared: SharedRest<C>,
+}
+
+/// The part of a [`ClusterRest`] that is the same in every lab. The lab names it, so that it lands in the lab's chunk.
+pub struct SharedRest<C: LiveLab> {
+    /// Computes the fingerprint of a live run.
+    pub(super) fingerprint: fn(&C) -> String,
+    /// The history chart, which no story step or prediction shows.
+    pub(super) history: fn(&StripProps) -> Html,
+    /// The menu of a server in a live run.
+    pub(super) server_menu: fn(&MenuProps) -> Html,
+    /// Changes a setting by starting a new run, which only Play and a story that was taken over do.
+    pub(super) restart: fn(&Page<C>, NewSetting),
+    /// Describes the read-outs, which come with the rest's controls.
+    pub(super) describe_read_outs: fn(&C, Tick) -> Vec<String>,
+}
+
+impl<C: LiveLab> SharedRest<C> {
+    pub const NEW: SharedRest<C> = SharedRest {
+        fingerprint,
+        history: history_strip,
+        server_menu,
+        restart,
+        describe_read_outs: C::describe_read_outs,
+    };
+}

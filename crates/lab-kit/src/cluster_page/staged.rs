@@ -1,0 +1,347 @@
+//! [`Staged`]: the run on the stage. Everything in which a live run's page differs from a finite scenario's is here.
+
+use std::rc::Rc;
+
+use faultline_model::scenario::Action;
+use faultline_model::tick::Tick;
+use faultline_platform::{browser, embed};
+use faultline_viz::cluster::actions::UserActionKind;
+use faultline_viz::cluster::canvas::Press;
+use faultline_viz::cluster::caption::{CaptionOptions, caption, digest_caption};
+use faultline_viz::cluster::view_model::ClusterRun;
+use faultline_viz::fault_menu::Selection;
+use faultline_viz::names::Names;
+use faultline_viz::playback::Timeline;
+use yew::prelude::*;
+
+use super::dispatch::record_progress;
+use super::page::Page;
+use super::playback::Playback;
+use super::replay_notice;
+use super::restart::may_restart;
+use super::spec::ClusterRest;
+use super::stage::{MenuProps, Rewind, Stage};
+use super::timeline::LiveTimeline;
+use crate::layout::LabLayout;
+use crate::live::{LiveLab, use_live_run};
+use crate::page_state::session::{OnSet, Session};
+use crate::rest::Rest;
+use crate::sim::finite::{Caption, FiniteRun};
+use crate::sim::limit::Limit;
+use crate::sim::live_params::config_at;
+use crate::sim::page::{LivePart, PageRun, SimPage, fork_at_playhead};
+use crate::why::RunOnScreen;
+
+/// How long a run's [opening note](crate::live::LiveWords::opening_note) stays: about four seconds on screen.
+const OPENING_LENGTH: Tick = Tick::from_millis(250);
+
+/// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
+const NEXT_TENTH: Tick = Tick::from_micros(100);
+const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
+const FIXED_PROMPT: &str = "This scenario has fixed requests and faults. Run it, and see what the settings change.";
+
+/// What the stage shows.
+#[derive(Clone)]
+pub enum Staged {
+    Live(ClusterRun),
+    Finite(FiniteRun),
+    /// The code for the run is part of the lab's rest, which has not arrived.
+    Loading,
+}
+
+/// Runs the scene. A live run is simulated to a little beyond `reached`.
+#[hook]
+pub fn use_staged<C: LiveLab>(
+    session: &Session<C>,
+    layout: &LabLayout,
+    rest: &Rest<ClusterRest<C>>,
+    reached: Tick,
+) -> Staged {
+    let config = &session.config;
+    let is_live = config.scenario().live.until.is_some();
+
+    let live = use_live_run(config, reached, session.is_user_edit);
+
+    let run_finite = if is_live { None } else { rest.require().map(|rest| rest.finite) };
+    // The key is `None` until the code has loaded, so that its arrival runs the memo again.
+    let inputs = run_finite.map(|_| (config.without_playhead(), layout.viewport.is_narrow));
+    let finite = use_memo(inputs, |inputs| {
+        let (config, is_narrow) = inputs.as_ref()?;
+        Some(run_finite?(config, *is_narrow))
+    });
+
+    match (live, &*finite) {
+        (Some(run), _) => Staged::Live(run),
+        (None, Some(finite)) => Staged::Finite(finite.clone()),
+        (None, None) => Staged::Loading,
+    }
+}
+
+/// Returns what gives the fingerprint of the run, or `None` while that is not known or not needed.
+#[hook]
+pub fn use_fingerprint<C: LiveLab>(page: &Page<C>) -> Option<Rc<dyn Fn() -> String>> {
+    // A live run has to be simulated again for it, so that is done only for a link that has one.
+    let link_has_fingerprint =
+        matches!(page.playback.staged, Staged::Live(_)) && page.config().scenario().trace.is_some();
+    let hash = if link_has_fingerprint { page.rest.require().map(|rest| rest.shared.fingerprint) } else { None };
+    // The key is `None` until the code has loaded, so that its arrival runs the memo again.
+    let hashed_config = hash.map(|_| page.config().clone());
+    let live_fingerprint = use_memo(hashed_config, |config| Some(hash?(config.as_ref()?)));
+
+    if let Staged::Finite(finite) = &page.playback.staged {
+        return Some(finite.fingerprint.clone());
+    }
+    let fingerprint = Rc::unwrap_or_clone(live_fingerprint)?;
+    Some(Rc::new(move || fingerprint.clone()))
+}
+
+impl Staged {
+    pub fn run(&self) -> Option<&ClusterRun> {
+        match self {
+            Staged::Live(run) => Some(run),
+            Staged::Finite(finite) => Some(&finite.run),
+            Staged::Loading => None,
+        }
+    }
+
+    pub fn timeline<C: LiveLab>(&self, config: &C) -> Rc<dyn Timeline> {
+        match self {
+            Staged::Live(run) => Rc::new(LiveTimeline {
+                run: run.clone(),
+                time_scale: config.strings().time_scale,
+                is_coarse: browser::prefers_reduced_motion(),
+            }),
+            Staged::Finite(finite) => finite.timeline.clone(),
+            Staged::Loading => Rc::new(Tick::ZERO),
+        }
+    }
+
+    // --- Presses and sliders
+
+    /// Returns the session that the controls get. In a live run, they show and change the settings at the playhead.
+    pub fn session_at_playhead<C: LiveLab>(
+        &self,
+        page: &Page<C>,
+        on_set: OnSet,
+        on_press: &Callback<Press>,
+    ) -> Session<C> {
+        let at = page.playback.playhead.at;
+        let (session, latest) = match self {
+            Staged::Live(_) => {
+                let current = config_at(page.config(), at);
+                let mut keys = C::TIMED_KEYS.to_vec();
+                if may_restart(&page.session.state) {
+                    keys.extend_from_slice(current.restarting_keys());
+                }
+                (page.session.at_playhead(current, keys, on_set), at + NEXT_TENTH)
+            }
+            Staged::Finite(_) | Staged::Loading => (page.session.clone(), at),
+        };
+
+        let actions = self.run().into_iter().flat_map(|run| run.actions.iter());
+        let so_far = actions.take_while(|action| action.at <= latest).cloned().collect();
+        session.with_faults(so_far, on_press.clone())
+    }
+
+    /// Adds a fault, a repair or a request at the playhead.
+    pub fn inject<C: LiveLab>(&self, page: &Page<C>, action: Action) {
+        match self {
+            Staged::Live(_) => {
+                let is_gesture = false;
+                page.act(UserActionKind::Step(action), is_gesture);
+            }
+            Staged::Finite(_) => fork_at_playhead(&page.session, &page.playback.playhead, action),
+            Staged::Loading => {}
+        }
+    }
+
+    /// Returns whether an embed's host has hidden the menu of faults, which a live run can do without.
+    pub fn is_menu_hidden(&self) -> bool {
+        !matches!(self, Staged::Live(_)) && (embed::hides("deeds-of-lab") || embed::hides("act"))
+    }
+
+    /// Renders the menu of the selected part, if there is one.
+    pub fn menu<C: LiveLab>(
+        &self,
+        page: &Page<C>,
+        sim_page: Option<&SimPage<C>>,
+        on_press: Callback<Press>,
+    ) -> Option<Html> {
+        let sim_page = sim_page?;
+        match (self, page.selection.selected) {
+            (Staged::Live(run), Some(Selection::Replica(server))) => {
+                let names = Names(run.model.server_names());
+                let actions = sim_page.config().menu_actions(server, &page.config().scenario().steps);
+                let props = MenuProps { server, names, actions, on_press };
+                Some(page.rest.view(|rest| (rest.shared.server_menu)(&props)))
+            }
+            (Staged::Finite(_), _) if page.selection.is_open() => {
+                Some(page.rest.view(|rest| (rest.action_menu)(sim_page)))
+            }
+            _ => None,
+        }
+    }
+
+    /// Moves the keyboard focus into a server's menu that opens, and back out of one that closes.
+    pub fn focus_after_selecting(&self, selected: Option<Selection>) {
+        // A finite scenario's menu does that itself.
+        let Staged::Live(_) = self else { return };
+
+        if selected.is_some() {
+            browser::focus_after_render(".server-menu button".to_owned(), browser::focus);
+        } else {
+            let pressed_part = ".living :is([data-hand], .pressable)[tabindex='0']";
+            browser::focus_after_render(pressed_part.to_owned(), browser::focus_if_lost);
+        }
+    }
+
+    // --- What is shown
+
+    /// Returns the stage, once there is a run. `current` has the settings at the playhead.
+    pub fn stage<C: LiveLab>(&self, page: &Page<C>, current: &C, on_press: &Callback<Press>) -> Option<Stage> {
+        match self {
+            Staged::Live(run) => Some(live_stage(page, run, current, on_press)),
+            Staged::Finite(finite) => Some(finite_stage(page, finite, on_press)),
+            Staged::Loading => None,
+        }
+    }
+
+    /// Returns the guide's text in Play, if the lab's own does not fit.
+    pub fn play_prompt<C: LiveLab>(&self, page: &Page<C>) -> Option<&'static str> {
+        if let Staged::Live(_) = self {
+            return page.config().play_prompt();
+        }
+        if !page.takes_faults() {
+            return Some(FIXED_PROMPT);
+        }
+        if page.config().is_built_by_presses() { None } else { Some(FINITE_PROMPT) }
+    }
+
+    /// Returns the run as the tabs see it.
+    pub fn page_run<C: LiveLab>(&self, page: &Page<C>) -> Option<PageRun<C>> {
+        match self {
+            Staged::Live(run) => Some(PageRun::Live(LivePart {
+                config: page.config().clone(),
+                run: run.clone(),
+                rewound_from: page.playback.rewound_from(),
+            })),
+            Staged::Finite(finite) => Some(PageRun::Finite(finite.systems.clone())),
+            Staged::Loading => None,
+        }
+    }
+
+    /// Describes the run to "Why?".
+    pub fn on_screen<C: LiveLab>(&self, session: &Session<C>, playback: &Playback) -> RunOnScreen {
+        let run = self.run();
+        let mut on_screen = RunOnScreen {
+            systems: run.map(|run| run.model.facts()).unwrap_or_default(),
+            names: Names(run.map_or(&[], |run| run.model.server_names())),
+            model: run.map(|run| run.model.clone()),
+            titles: Vec::new(),
+            is_live: false,
+            moves: run.iter().flat_map(|run| run.actions.iter()).map(|action| action.at).collect(),
+            reached: playback.playhead.at,
+            on_hold: Callback::noop(),
+        };
+
+        match self {
+            Staged::Live(_) => {
+                on_screen.is_live = true;
+                on_screen.titles = session.config.rows_of_systems().iter().map(|(name, _)| *name).collect();
+                on_screen.reached = on_screen.reached.max(playback.rewound_from());
+                on_screen.on_hold = hold_handler(session, playback);
+            }
+            Staged::Finite(finite) => {
+                if finite.systems.len() > 1 {
+                    on_screen.titles = finite.systems.iter().map(|system| system.name).collect();
+                }
+                // Any other scenario's faults are part of its script.
+                if !session.config.is_built_by_presses() {
+                    on_screen.moves.clear();
+                }
+            }
+            Staged::Loading => {}
+        }
+        on_screen
+    }
+}
+
+/// Returns the handler that records how far a live run has got, before an inquiry moves its playhead back.
+fn hold_handler<C: LiveLab>(session: &Session<C>, playback: &Playback) -> Callback<Tick> {
+    let session = session.clone();
+    let rewind = playback.rewind.clone();
+
+    Callback::from(move |reached| {
+        rewind.set(Rewind { from: reached, selected: None });
+        let is_playing = false;
+        session.update_view_state(move |config| record_progress(config, reached, is_playing));
+    })
+}
+
+fn live_stage<C: LiveLab>(page: &Page<C>, run: &ClusterRun, current: &C, on_press: &Callback<Press>) -> Stage {
+    let strings = page.config().strings();
+    let at = page.playback.playhead.at;
+    let is_narrow = page.layout.viewport.is_narrow;
+
+    // An explanation may name a server that was added after the moment on screen.
+    let at_anomaly = page.why.held_at.map(|held_at| config_at(page.config(), held_at));
+    let drawn = at_anomaly.as_ref().filter(|later| later.n_replicas() > current.n_replicas()).unwrap_or(current);
+
+    let panels = 0..run.model.panels.len();
+    let layouts = panels.map(|panel| Rc::new(drawn.layout(&run.model, panel, at, is_narrow))).collect();
+
+    Stage {
+        rows: strings.rows.into(),
+        has_wide_marks: strings.has_wide_marks,
+        time_scale: page.config().chart_scale(),
+        history: page.history(),
+        ..Stage::new(page, page.canvas(run.clone(), layouts, on_press), live_caption(page))
+    }
+}
+
+fn finite_stage<C: LiveLab>(page: &Page<C>, finite: &FiniteRun, on_press: &Callback<Press>) -> Stage {
+    let canvas = page.canvas(finite.run.clone(), finite.layouts.clone(), on_press);
+
+    Stage {
+        rows: finite.rows.clone(),
+        time_scale: finite.time_scale,
+        history: if finite.rows.is_empty() { None } else { page.history() },
+        scrubber: Some((finite.scrubber)(&page.playback.playhead)),
+        ..Stage::new(page, canvas, finite.caption.clone())
+    }
+}
+
+fn live_caption<C: LiveLab>(page: &Page<C>) -> Caption {
+    let strings = page.config().strings();
+    let mode = &page.layout.mode;
+    let is_running_on = mode.runs_on() && page.playback.playhead.is_playing;
+    let options = CaptionOptions {
+        hint: page.why.hint.unwrap_or(strings.hint),
+        describe_change: C::describe_change,
+        prefers_latest: mode.is_prediction(),
+        narrate: page.why.narrate,
+        explains_every_result: strings.explains_every_result || mode.is_prediction() || !is_running_on,
+    };
+
+    let scenario = page.config().scenario();
+    let size_limit = Limit::of_size(page.config());
+    let scripted = mode.shown().map(|shown| shown.caption.clone()).filter(|text| !text.is_empty());
+    let notice_span = page.notice_span.clone();
+    let opening_note = page.config().opening_note();
+    let first_move = scenario.steps.iter().map(|step| step.at).find(|at| *at > Tick::ZERO);
+    let opening_end = first_move.map_or(OPENING_LENGTH, |at| at.min(OPENING_LENGTH));
+
+    Rc::new(move |instant| {
+        if let Some(limit) = Limit::of_time(instant.at).or(size_limit) {
+            return limit.caption();
+        }
+        if notice_span.contains(&instant.at) {
+            return replay_notice::NOTICE.to_owned() + &caption(instant, &options);
+        }
+        if let Some(note) = opening_note.as_ref().filter(|_| instant.at < opening_end) {
+            return note.clone();
+        }
+        let digest = || if is_running_on { digest_caption(instant, C::describe_change) } else { None };
+        scripted.clone().or_else(digest).unwrap_or_else(|| caption(instant, &options))
+    })
+}

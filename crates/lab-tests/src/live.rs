@@ -1,0 +1,98 @@
+//! Pressing things in a live run: only what its picture and its menus offer, as the page passes it to the reducer.
+
+use std::marker::PhantomData;
+
+use faultline_lab_kit::cluster_page::dispatch::ActionTime;
+use faultline_lab_kit::cluster_page::restart::{NewSetting, actions_on_run, restart_actions, starts_new_run};
+use faultline_lab_kit::live::{LiveLab, user_actions};
+use faultline_lab_kit::page_state::{Action, PageState};
+use faultline_lab_kit::sim::live_params::{config_at, phases};
+use faultline_model::scenario::{Action as Fault, Links};
+use faultline_model::tick::Tick;
+use faultline_viz::cluster::actions::{UserAction, UserActionKind, is_partitioned};
+use faultline_viz::cluster::canvas::Press;
+use faultline_viz::cluster::hit_targets::hit_targets;
+use faultline_viz::cluster::snapshot::ClusterSnapshot;
+use faultline_viz::cluster::view_model::{AnyTrace, NEVER};
+
+/// What the tests can do in a lab that has a live run.
+pub struct LiveControls<C> {
+    /// The settings whose change applies from the playhead on.
+    pub timed_keys: &'static [&'static str],
+    pub actions: fn(&C) -> Vec<UserAction>,
+    /// Lists the faults and repairs that can be pressed at a time.
+    pub pressable: fn(&C, Tick) -> Vec<Fault>,
+    /// Acts with the playhead at a time.
+    pub act: fn(&PageState<C>, Tick, UserActionKind) -> PageState<C>,
+    /// Lets the run play on for two seconds of simulated time.
+    pub wait: fn(&PageState<C>) -> PageState<C>,
+    /// Simulates the run as far as it has advanced.
+    pub traces: fn(&C) -> Vec<AnyTrace>,
+}
+
+/// Selects [`LiveControls`] by type: an inherent constant takes precedence over that of [`NotLive`].
+pub struct Probe<C>(PhantomData<C>);
+
+pub trait NotLive<C> {
+    const LIVE: Option<LiveControls<C>> = None;
+}
+
+impl<C> NotLive<C> for Probe<C> {}
+
+impl<C: LiveLab> Probe<C> {
+    pub const LIVE: Option<LiveControls<C>> =
+        Some(LiveControls { timed_keys: C::TIMED_KEYS, actions: user_actions, pressable, act, wait, traces });
+}
+
+fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
+    let (model, actions, current) = (C::simulate(&phases(scene), at), user_actions(scene), config_at(scene, at));
+    let layout = current.layout(&model, 0, at, false);
+    let snapshot = ClusterSnapshot::at(&model.panels[0], &layout, &actions, at, NEVER);
+    let is_divided = layout.partition_links.as_ref().is_some_and(|links| is_partitioned(&actions, at, links));
+    let targets = hit_targets(&layout, &snapshot, is_divided, false).into_iter();
+    let menus =
+        (0..layout.servers.len() as u8).flat_map(|server| current.menu_actions(server, &scene.scenario().steps));
+    let in_picture = targets.filter_map(|target| if let Press::Act(fault) = target.press { Some(fault) } else { None });
+    in_picture.chain(menus.map(|(_, fault)| fault)).collect()
+}
+
+fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
+    let time = ActionTime { at, now: at };
+    let setting = match &kind {
+        UserActionKind::Set(key, value) => Some(NewSetting { key, value: value.clone(), is_gesture: false }),
+        _ => None,
+    };
+
+    let actions = match setting.filter(|setting| starts_new_run(state, setting)) {
+        Some(setting) => restart_actions(&C::simulate(&phases(state.scene()), at), time, setting),
+        None => actions_on_run(state, time, kind, false),
+    };
+    actions.into_iter().fold(state.clone(), |state, action| state.reduce(action))
+}
+
+fn wait<C: LiveLab>(state: &PageState<C>) -> PageState<C> {
+    let until = Tick(2_000_000 * state.scene().strings().time_scale);
+    state.reduce(Action::UpdateView(Box::new(move |scene| scene.scenario_mut().live.until = Some(until))))
+}
+
+fn traces<C: LiveLab>(scene: &C) -> Vec<AnyTrace> {
+    C::simulate(&phases(scene), scene.scenario().live.until.unwrap_or_default()).traces
+}
+
+/// Returns the presses that bring about `wanted`: itself, or for a partition each link that it cuts.
+pub fn presses_for(wanted: &Fault, pressable: Vec<Fault>) -> Vec<Fault> {
+    match wanted {
+        _ if pressable.contains(wanted) => vec![wanted.clone()],
+        Fault::Partition(Links::Between(sides)) => {
+            let side_of = |end: &_| sides.iter().position(|side| side.contains(end));
+            let is_across = |fault: &Fault| match fault {
+                Fault::Partition(Links::Between(ends)) if ends.iter().all(|end| end.len() == 1) => {
+                    side_of(&ends[0][0]).zip(side_of(&ends[1][0])).is_some_and(|(one, other)| one != other)
+                }
+                _ => false,
+            };
+            pressable.iter().filter(|fault| is_across(fault)).cloned().collect()
+        }
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,15 @@
+//! What a lab's page says for a query. A test that only reads text belongs here, rather than in a browser.
+
+use faultline_lab_kit::descriptor::LabSpec;
+use faultline_platform::query::encode_query;
+
+use crate::page::{Page, open};
+
+/// Checks that an element with one of the `classes` shows each expected text. `query` is not encoded.
+#[track_caller]
+pub fn check_shown<C: LabSpec>(query: &str, classes: &[&str], expected: &[&str]) {
+    let page = Page::new(&open::<C>(&encode_query(query)));
+    for part in expected {
+        assert!(page.shows(classes, part), "{query} does not show “{part}”: {}", page.text_of(classes));
+    }
+}

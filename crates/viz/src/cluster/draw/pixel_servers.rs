@@ -1,0 +1,153 @@
+//! What is inside a server's box in a picture that is laid out in pixels: its name, its notes, and its values or log.
+
+use yew::prelude::*;
+
+use super::cards::{card_grid, fitted_card, pitch};
+use super::{crack, text_width};
+use crate::cluster::layout::{ClusterLayout, PictureStyle};
+use crate::cluster::view_model::{ServerView, TextCard};
+use crate::shapes::{LEGIBLE_FONT_SIZE, Rect, centred_rect, centred_text};
+
+/// A lower box of a column has its note inside, because there is no room above it.
+const NOTE_ABOVE_FROM: f64 = 30.0;
+/// The height of the line with a log's name and role.
+const HEADER_HEIGHT: f64 = 26.0;
+
+pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
+    let counted = server.cards.iter().map(|card| card.map_or_else(TextCard::gap, TextCard::from));
+    let mut cards: Vec<TextCard> = counted.chain(server.values.iter().cloned()).collect();
+    if cards.is_empty() {
+        cards.push(TextCard::gap());
+    }
+    match layout.style {
+        PictureStyle::Logs => name_above_log(name, server, &cards, rect),
+        PictureStyle::Row => name_above_values(name, server, &cards, rect),
+        _ => name_beside_values(name, server, &cards, rect, layout.style == PictureStyle::Column),
+    }
+}
+
+/// Renders a server's name, its values and a note, from top to bottom. Both ends have room for a quorum badge.
+fn name_above_values(name: &'static str, server: &ServerView, cards: &[TextCard], rect: Rect) -> Html {
+    let Rect { centre: (x, y), size: (width, height) } = rect;
+    let font_size = (height * 0.24).min(width * 0.7);
+
+    // Of several notes, the last is that of a fault.
+    let note = server.notes.last().cloned().unwrap_or_default();
+    let name_y = y - height * 0.22;
+    let note_y = y + height * 0.27;
+    let values_top = name_y + font_size * 0.55;
+    let values_bottom = if note.is_empty() { y + height * 0.36 } else { note_y - 6.0 };
+
+    let card_area = Rect::new((x, values_top.midpoint(values_bottom)), (width - 4.0, values_bottom - values_top));
+    let card_side = (height * 0.41).min(card_area.size.1);
+    let crack_scale = (height / 150.0).min(width / 50.0);
+
+    html! {
+        <>
+            { centred_text("name", (x, name_y), font_size, name) }
+            <g class="held">{ card_grid(cards, card_area, card_side) }</g>
+            { centred_text("soft", (x, note_y), LEGIBLE_FONT_SIZE, note) }
+            <g>{ for server.is_down.then(|| crack((rect.left() + 1.0, y), crack_scale, 0.0)) }</g>
+        </>
+    }
+}
+
+/// Renders a server's name with its values to the right. `has_badges` leaves room for quorum badges at both ends.
+fn name_beside_values(
+    name: &'static str,
+    server: &ServerView,
+    cards: &[TextCard],
+    rect: Rect,
+    has_badges: bool,
+) -> Html {
+    let (width, height) = rect.size;
+    let y = rect.centre.1;
+    let inset = if has_badges { width * 0.12 } else { width * 0.05 };
+    let font_size = (height * 0.56).min(width * 0.19).clamp(13.0, 26.0);
+    let name_end = rect.left() + inset + text_width(name, font_size) * 1.15;
+
+    let note = server.notes.join(" · ");
+    let has_no_room_above = has_badges && height < NOTE_ABOVE_FROM;
+    let is_note_inside = has_no_room_above && !note.is_empty();
+    // A note inside the box, such as "spare", replaces the gap that would stand for a missing value.
+    let cards = if is_note_inside && cards[0].is_gap() { &[] } else { cards };
+    let cards_left = name_end + 3.0;
+    let cards_right = if is_note_inside { cards_left + 22.0 } else { rect.right() - inset };
+    let card_area = Rect::new((cards_left.midpoint(cards_right), y), (cards_right - cards_left, height - 6.0));
+    let card_side = (height * 0.62).clamp(17.0, 40.0).min(width * 0.34);
+
+    let note = if is_note_inside {
+        centred_text("note", (cards_right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note)
+    } else {
+        note_pill(note, rect)
+    };
+
+    html! {
+        <>
+            <g>{ for server.is_down.then(|| crack((rect.right() - inset, y + 3.0), height / 70.0, 0.0)) }</g>
+            { centred_text("name start", (rect.left() + inset, y), font_size, name) }
+            <g class="held">{ card_grid(cards, card_area, card_side) }</g>
+            { note }
+        </>
+    }
+}
+
+/// Renders a note on the upper edge of a box.
+fn note_pill(note: String, server: Rect) -> Html {
+    if note.is_empty() {
+        return html! { <g></g> };
+    }
+    let pill = Rect::new((server.centre.0, server.top() - 5.0), (text_width(&note, LEGIBLE_FONT_SIZE) + 12.0, 16.0));
+    html! { <g class="note-pill">{ centred_rect("", pill, 8.0) }{ centred_text("", pill.centre, LEGIBLE_FONT_SIZE, note) }</g> }
+}
+
+/// Renders the newest entries of a log. The first note is the server's role, which stands beside its name if it fits.
+fn name_above_log(name: &'static str, server: &ServerView, log: &[TextCard], rect: Rect) -> Html {
+    let header_y = rect.top() + 16.0;
+    let mut notes = if server.is_down { Vec::new() } else { server.notes.clone() };
+    let has_room = notes.first().is_some_and(|role| text_width(role, LEGIBLE_FONT_SIZE) <= rect.size.0 - 24.0);
+    let role = if has_room { notes.remove(0) } else { String::new() };
+    let height = rect.size.1 - HEADER_HEIGHT - 10.0;
+    let side = height.min(rect.size.0 / 3.0);
+    let room = rect.size.0 - 10.0;
+    let pitch = (pitch(log, height, side) + 2.0).min(room);
+    let entry = |(nth, card): (usize, &TextCard)| {
+        let centre = (rect.left() + 5.0 + pitch * (nth as f64 + 0.5), rect.top() + HEADER_HEIGHT + 1.0 + height / 2.0);
+        fitted_card(card, Rect::new(centre, (pitch - 5.0, height)), side)
+    };
+    let role_class = if server.is_leader { "note leads" } else { "note" };
+    html! {
+        <>
+            { centred_text("name start", (rect.left() + 6.0, header_y - 1.5), 18.0, name) }
+            { centred_text(role_class, (rect.left() + 21.0, header_y), LEGIBLE_FONT_SIZE, role) }
+            <g class="held">{ for last_slots(log, (room / pitch) as usize).iter().enumerate().map(entry) }</g>
+            <g>{ for server.is_down.then(|| crack((rect.right() - 2.0, rect.centre.1), 0.8, 0.0)) }</g>
+            { note_pill(notes.join(" · "), rect) }
+        </>
+    }
+}
+
+/// Returns the last `n` slots of a log. If they are all gaps, the first shows the server's newest entry.
+fn last_slots(slots: &[TextCard], n: usize) -> Vec<TextCard> {
+    let mut last = slots[slots.len().saturating_sub(n.max(1))..].to_vec();
+    if last.iter().all(TextCard::is_gap)
+        && let Some(newest) = slots.iter().rfind(|slot| !slot.is_gap())
+    {
+        last[0] = newest.clone();
+    }
+    last
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::view_model::ValueStyle;
+
+    #[test]
+    fn a_shortened_log_keeps_its_newest_entry() {
+        let log =
+            |texts: &[&str]| texts.iter().map(|text| TextCard::new(text, ValueStyle::Committed)).collect::<Vec<_>>();
+        assert_eq!(last_slots(&log(&["1", "2", "3", ""]), 2), log(&["3", ""]));
+        assert_eq!(last_slots(&log(&["1", "2", "", ""]), 2), log(&["2", ""]));
+    }
+}

@@ -1,0 +1,13 @@
+//! The checks that every lab of this kind runs, and the tests of this lab as a whole.
+
+mod cases;
+mod exercises;
+mod laws;
+mod page;
+mod reports;
+
+use faultline_lab_tests::lab_tests;
+
+use crate::AvailabilityConfig;
+
+lab_tests!(AvailabilityConfig);

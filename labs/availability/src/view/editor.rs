@@ -1,0 +1,338 @@
+//! The fields behind the toolbar's "…", and the redundancy prompts of Play mode.
+
+use std::rc::Rc;
+
+use faultline_lab_kit::controls::field;
+use faultline_lab_kit::controls::lockable::Lockable;
+use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
+use faultline_model::block_diagram::{
+    Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name, Rating, Spec, Toward,
+};
+use faultline_platform::browser;
+use faultline_platform::number::Quantity;
+use faultline_platform::query_values::{parse_builtin, parse_count};
+use faultline_ui::icon::{self, icon};
+use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::widgets::{hint, placeholder, select, tool_button};
+use yew::prelude::*;
+
+use super::context::EditorContext;
+use super::toolbar::{NEW_NAMES, apply, new_component};
+use crate::run::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
+use crate::settings::input_mode::InputMode;
+use crate::strings;
+
+/// Renders the fields and the rarer tools of the selected block, if they are open.
+pub fn block_editor(context: &EditorContext) -> Html {
+    if !*context.shows_fields {
+        return placeholder();
+    }
+    let Some((path, block)) = context.selected() else { return placeholder() };
+
+    let shows_fields = context.shows_fields.setter();
+    let on_close = Callback::from(move |_| {
+        browser::focus(".toolbar .more");
+        shows_fields.set(false);
+    });
+
+    html! {
+        <section class="block-editor block-fields" aria-label={strings::SELECTED}>
+            { block_fields(context, path, block) }
+            { rarer_tools(context, path, block) }
+            <button type="button" class="close" aria-label="Close the fields" onclick={on_close}>
+                { icon(icon::CROSS) }
+            </button>
+        </section>
+    }
+}
+
+fn block_fields(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
+    if block.as_bridge().is_some() {
+        return html! { <p key="bridge">{ strings::BRIDGE_HINT }</p> };
+    }
+    match block {
+        Block::Replicas { n, .. } if context.session.config.diagram.as_standby(block).is_some() => {
+            let path = path.clone();
+            let edit = move |n| Edit::Replicate { path: path.clone(), k: 1, n };
+            let field = number_field(context, "block-n", strings::N_UNITS, *n, [2, STANDBY_UNITS_MAX], edit);
+            html! { <div key="units" class="fields">{ field }</div> }
+        }
+        Block::Component(name) => component_fields(context, path, name),
+        Block::Series(_) => html! { <p key="series">{ strings::SERIES_HINT }</p> },
+        Block::Parallel(members) => k_of_n_fields(context, path, 1, members.len(), GroupOf::Members),
+        Block::KOfN { k, members } => k_of_n_fields(context, path, *k, members.len(), GroupOf::Members),
+        Block::Replicas { k, n, .. } => k_of_n_fields(context, path, *k, usize::from(*n), GroupOf::Replicas),
+    }
+}
+
+fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
+    let diagram = &context.session.config.diagram;
+    let replicate = match block {
+        Block::Replicas { k, n, .. } => Edit::Replicate { path: path.clone(), k: *k, n: n.saturating_add(1) },
+        _ => Edit::Replicate { path: path.clone(), k: 1, n: 2 },
+    };
+
+    let mut tools = vec![
+        edit_tool(context, strings::REPLICATE, replicate),
+        edit_tool(context, strings::UNWRAP, Edit::Unwrap { path: path.clone() }),
+        edit_tool(context, strings::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
+        edit_tool(context, strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
+        select_group_tool(context, path),
+    ];
+    if context.is_play() {
+        tools.push(structure_tool(context, strings::ADD_COLD_SPARE, diagram.with_cold_spare(path)));
+        tools.push(structure_tool(context, strings::MAKE_BRIDGE, diagram.with_bridge(path)));
+    }
+
+    html! {
+        <Lockable key="tools" setting="d">
+            <div class="toolbar rarer">
+                <span class="tools">{ for tools }</span>
+                // Keyed, so that the drop-down is reset after each insertion.
+                <div><div key={diagram.names().len()}>{ insert_before(context, path, block) }</div></div>
+            </div>
+        </Lockable>
+    }
+}
+
+fn edit_tool(context: &EditorContext, name: &'static str, edit: Edit) -> Html {
+    let is_possible = apply(&context.session.config.diagram, &edit).is_ok();
+    tool_button(name, is_possible, context.on_edit.reform(move |_| edit.clone()))
+}
+
+/// Renders a button that opens an `edited` diagram, and is disabled without one.
+fn structure_tool(context: &EditorContext, name: &'static str, edited: Option<Edited>) -> Html {
+    let is_possible = edited.is_some();
+    let context = context.clone();
+    let onclick = Callback::from(move |_| {
+        let Some(Edited { diagram, selection }) = edited.clone() else { return };
+        let mut next = context.session.config.clone();
+        next.set_diagram(diagram);
+        context.on_scene.emit(Ok((next, Some(selection))));
+    });
+    tool_button(name, is_possible, onclick)
+}
+
+fn select_group_tool(context: &EditorContext, path: &BlockPath) -> Html {
+    let diagram = &context.session.config.diagram;
+    let group = diagram.enclosing_bridge(path).or_else(|| Some(path.parent()?.0)).unwrap_or_else(|| path.clone());
+    let has_group = group != *path;
+    tool_button(strings::SELECT_GROUP, has_group, context.on_select.reform(move |_| Some(group.clone())))
+}
+
+/// Renders the drop-down that adds a new component in front of a block.
+fn insert_before(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
+    let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
+    let options = std::iter::once((String::new(), strings::CHOOSE.to_owned())).chain(names).collect();
+
+    let context = context.clone();
+    let path = path.clone();
+    let block = block.clone();
+    let on_insert = Callback::from(move |name: String| {
+        if NEW_NAMES.contains(&name.as_str()) {
+            let part = new_component(&context.session.config.diagram, &parse_builtin(&name), &block);
+            context.on_edit.emit(Edit::InsertBefore { path: path.clone(), part });
+        }
+    });
+    select(strings::ADD_BEFORE, options, "", on_insert)
+}
+
+/// Renders the text of Play mode: the redundancy prompts, or what the tools do while there is no redundancy.
+pub fn play_text(context: &EditorContext) -> Html {
+    let prompts = redundancy_prompts(&context.session.config.diagram);
+    if prompts.is_empty() { placeholder() } else { prompts_panel(context, prompts) }
+}
+
+/// Renders the redundancy prompts. Each answer edits the diagram.
+fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
+    html! {
+        <section class="asks-about" aria-label={strings::PROMPTS}>
+            <ul>{ for all.into_iter().enumerate().map(|(nth, prompt)| prompt_item(context, nth, prompt)) }</ul>
+        </section>
+    }
+}
+
+fn prompt_item(context: &EditorContext, nth: usize, prompt: RedundancyPrompt) -> Html {
+    let RedundancyPrompt { needed, n, warning, .. } = prompt;
+    let has_warning = !warning.is_empty();
+    let label = prompt.question.clone();
+    let options = (1..=n).map(|k| (k.to_string(), strings::answer(k, n, has_warning))).collect();
+
+    let on_edit = context.on_edit.clone();
+    let on_select = Callback::from(move |chosen: String| {
+        if let Ok(needed) = chosen.parse() {
+            on_edit.emit(prompt.answer(needed));
+        }
+    });
+
+    let class = if needed == 1 && has_warning { "doubtful" } else { "" };
+    html! {
+        <li key={nth} {class}>
+            { select(label, options, &needed.to_string(), on_select) }
+            { for has_warning.then(|| hint(warning)) }
+        </li>
+    }
+}
+
+/// What a k-of-n group consists of. Only the number of replicas can be typed in.
+#[derive(Clone, Copy, PartialEq)]
+enum GroupOf {
+    Members,
+    Replicas,
+}
+
+/// Renders the k and n fields of a k-of-n group.
+fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, group_of: GroupOf) -> Html {
+    let has_replicas = group_of == GroupOf::Replicas;
+    let path = path.clone();
+    let n = u8::try_from(n).unwrap_or(u8::MAX);
+    let edit = move |k: u8, n: u8| {
+        if has_replicas {
+            Edit::Replicate { path: path.clone(), k: k.min(n), n }
+        } else {
+            Edit::SetK { path: path.clone(), k }
+        }
+    };
+    let edit_k = edit.clone();
+    html! {
+        <div key="counts" class="fields">
+            { number_field(context, "block-k", strings::NEEDED, k, [1, n], move |k| edit_k(k, n)) }
+            if has_replicas {
+                { number_field(context, "block-n", strings::N_REPLICAS, n, [2, 64], move |n| edit(k, n)) }
+            } else {
+                <p class="hint">{ strings::of_members(n) }</p>
+            }
+        </div>
+    }
+}
+
+/// Renders a count. It is applied only when the user leaves it, because the 2 of a typed 20 would lower k.
+fn number_field(
+    context: &EditorContext,
+    id: &'static str,
+    label: &'static str,
+    value: u8,
+    [min, max]: [u8; 2],
+    edit: impl Fn(u8) -> Edit + 'static,
+) -> Html {
+    let validate: Validator =
+        Rc::new(move |text| parse_count(text, min, max).map(|n| n.to_string()).map_err(error_sentence));
+    let on_edit = context.on_edit.clone();
+    let on_input = Callback::from(move |input: InputValue| {
+        if let Ok(n) = input.text.parse::<u8>() {
+            on_edit.emit(edit(n));
+        }
+    });
+    html! { <TextField {id} {label} value={value.to_string()} {validate} {on_input} quantity={Quantity::Integer} /> }
+}
+
+/// Renders a component's name, its availability in one of four input modes, and the choice to alias another component.
+fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> Html {
+    let diagram = &context.session.config.diagram;
+    let Some((spec, rating)) = diagram.spec(name).zip(diagram.rating(name)) else {
+        return html! { <p></p> };
+    };
+    let mode = InputMode::from_rating(rating);
+
+    html! {
+        <div key={format!("component {name}")} class="fields">
+            { name_field(context, name) }
+            { mode_select(context, name, spec, mode) }
+            { value_field(context, name, rating) }
+            { if mode == InputMode::Downtime { field(&context.session, "month") } else { placeholder() } }
+            { same_component(context, diagram, path, name) }
+            { hint(strings::same_as(&context.session.config, name, spec)) }
+        </div>
+    }
+}
+
+/// Renders the drop-down that converts a component's rating to another input mode.
+fn mode_select(context: &EditorContext, name: &Name, spec: &Spec, current: InputMode) -> Html {
+    let context = context.clone();
+    let name = name.clone();
+    let spec = spec.clone();
+    let on_select = Callback::from(move |id: String| {
+        let Some(mode) = InputMode::ALL.into_iter().find(|mode| mode.id() == id) else { return };
+        let config = &context.session.config;
+        let text = mode.format(&spec, config.mttr, config.calendar);
+        set_rating(&context, &name, InputValue { text, is_gesture: false });
+    });
+
+    let options = InputMode::ALL.map(|mode| (mode.id().to_owned(), strings::input_mode(mode).to_owned())).to_vec();
+    select(strings::INPUT_MODE, options, current.id(), on_select)
+}
+
+fn name_field(context: &EditorContext, name: &Name) -> Html {
+    let diagram = context.session.config.diagram.clone();
+    let from = name.clone();
+    let rename = move |text: &str| renaming(&diagram, &from, text);
+
+    let check = rename.clone();
+    let validate: Validator = Rc::new(move |text| check(text).map(|_| text.trim().to_owned()).map_err(error_sentence));
+    let on_edit = context.on_edit.clone();
+    let on_input = Callback::from(move |input: InputValue| {
+        if let Ok(edit) = rename(&input.text) {
+            on_edit.emit(edit);
+        }
+    });
+
+    let value = strings::component_label(name);
+    html! { <TextField id="block-name" label={strings::NAME} {value} {validate} {on_input} chars_max=24 /> }
+}
+
+/// Returns the edit that gives a component a typed name, or says why that name is not possible.
+fn renaming(diagram: &Diagram, from: &Name, text: &str) -> Result<Edit, String> {
+    // Names in the notation have no spaces, but users type "load balancer".
+    let name = text.split_whitespace().collect::<Vec<_>>().join("_");
+    let to = name.parse::<Name>().map_err(|error| error.to_string())?;
+
+    let edit = Edit::Rename { from: from.clone(), to };
+    if name != from.as_str() {
+        diagram.apply(&edit).map_err(|error| error.to_string())?;
+    }
+    Ok(edit)
+}
+
+fn set_rating(context: &EditorContext, name: &Name, input: InputValue) {
+    let name = name.clone();
+    context.change(input.is_gesture, move |config| config.rate(&[name], |_| input.text.parse().ok()));
+}
+
+/// Renders the field for the availability or the lifetime.
+fn value_field(context: &EditorContext, name: &Name, rating: &Rating) -> Html {
+    let mode = InputMode::from_rating(rating);
+    let validate: Validator =
+        Rc::new(move |text| mode.parse(text).map(|rating| rating.to_string()).map_err(error_sentence));
+    let on_input = {
+        let context = context.clone();
+        let name = name.clone();
+        Callback::from(move |input| set_rating(&context, &name, input))
+    };
+    let hint = strings::input_mode_hint(mode);
+    html! {
+        <TextField id="block-value" label={strings::VALUE} {hint} value={rating.to_string()} {validate} {on_input} is_live=true
+            quantity={Quantity::Custom} />
+    }
+}
+
+/// Renders the drop-down that replaces this block with an existing component, so that one component appears twice.
+fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, name: &Name) -> Html {
+    let others: Vec<Name> = diagram.names().into_iter().filter(|other| other != name).collect();
+    if others.is_empty() || diagram.enclosing_bridge(path).is_some() {
+        return placeholder();
+    }
+    let names = others.iter().map(|other| (other.to_string(), other.to_string()));
+    let options = std::iter::once((String::new(), strings::NO_OTHER.to_owned())).chain(names).collect();
+    let on_select = {
+        let context = context.clone();
+        let path = path.clone();
+        let others = others.clone();
+        Callback::from(move |value: String| {
+            if let Some(other) = others.iter().find(|other| other.as_str() == value) {
+                let edit = Edit::Replace { path: path.clone(), with: ComponentRef::Existing(other.clone()) };
+                context.on_edit.emit(edit);
+            }
+        })
+    };
+    select(strings::SAME_COMPONENT, options, "", on_select)
+}

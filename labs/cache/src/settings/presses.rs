@@ -1,0 +1,150 @@
+//! Presses in the picture of the slots, and their list in the query string: `do=get cat;edit cat;get cat x12`.
+
+use std::ops::Range;
+
+use faultline_lab_kit::page_state::PressableConfig;
+use faultline_lab_kit::settings::setting::{Control, SettingValue};
+use faultline_model::caching::cache_aside::Operation;
+use faultline_model::tick::Tick;
+use faultline_platform::query::truncate;
+
+use super::{CacheConfig, CacheView, TYPED_MAX};
+use crate::run::timeline::start_of;
+
+/// The names of the photos. A photo's key is its index.
+pub const PHOTOS: [&str; 4] = ["cat", "boat", "tree", "moon"];
+/// Number of users who ask at once in a stampede.
+pub const CROWD: u32 = 12;
+/// Maximum number of presses. They must all play within the range of `at`.
+pub const PRESSES_MAX: usize = 100;
+
+impl CacheConfig {
+    /// Returns the number of requests and edits in the picture of the slots.
+    pub fn n_operations(&self) -> usize {
+        if self.view == CacheView::Typed { self.requests().1.len() } else { self.presses.len() }
+    }
+
+    /// Returns whether the run has no room for another press.
+    pub fn is_full(&self) -> bool {
+        self.n_operations() >= if self.view == CacheView::Typed { TYPED_MAX } else { PRESSES_MAX }
+    }
+}
+
+impl PressableConfig for CacheConfig {
+    type Press = Operation;
+
+    /// Adds the operation at the end of the run, wherever the playhead is. Typed requests stay in their own list.
+    fn press(&mut self, press: &Operation, _: Tick) -> Range<Tick> {
+        let n_before = self.n_operations();
+        match self.view {
+            _ if self.is_full() => {}
+            CacheView::Photos => self.presses.push(*press),
+            CacheView::Typed => {
+                if let Some(name) = self.requests().0.get(press.key() as usize) {
+                    self.typed = format!("{} {name}", self.typed);
+                }
+            }
+            CacheView::ColdStart | CacheView::Policies => {}
+        }
+        start_of(n_before)..start_of(self.n_operations())
+    }
+}
+
+/// The list of presses, which only the picture edits.
+pub struct PressesSetting;
+
+impl SettingValue<CacheConfig> for PressesSetting {
+    fn read(&self, config: &mut CacheConfig, text: &str) -> Result<(), String> {
+        let presses = items(text).map(parse_press).collect::<Result<Vec<_>, _>>()?;
+        check_length(&presses)?;
+        config.presses = presses;
+        Ok(())
+    }
+
+    fn read_lenient(&self, config: &mut CacheConfig, text: &str, warn: &mut dyn FnMut(String)) {
+        config.presses.clear();
+        for item in items(text) {
+            match parse_press(item) {
+                Ok(press) => config.presses.push(press),
+                Err(error) => warn(format!("{error}; skipped")),
+            }
+        }
+        if let Err(error) = check_length(&config.presses) {
+            warn(format!("{error}; used the first {PRESSES_MAX}"));
+            config.presses.truncate(PRESSES_MAX);
+        }
+    }
+
+    fn write(&self, config: &CacheConfig) -> String {
+        config.presses.iter().copied().map(format_press).collect::<Vec<_>>().join(";")
+    }
+
+    fn control(&self, _: &CacheConfig) -> Control {
+        Control::Hidden
+    }
+}
+
+fn items(text: &str) -> impl Iterator<Item = &str> {
+    text.split(';').map(str::trim).filter(|item| !item.is_empty())
+}
+
+fn check_length(presses: &[Operation]) -> Result<(), String> {
+    match presses.len() {
+        0..=PRESSES_MAX => Ok(()),
+        n => Err(format!("expected at most {PRESSES_MAX} requests and edits, not {n}")),
+    }
+}
+
+fn parse_press(item: &str) -> Result<Operation, String> {
+    let words: Vec<&str> = item.split_whitespace().collect();
+    let key = |name: &str| match PHOTOS.iter().position(|photo| *photo == name) {
+        Some(key) => Ok(key as u32),
+        None => Err(format!("expected cat, boat, tree or moon, not `{}`", truncate(name))),
+    };
+    match words[..] {
+        ["get", name] => Ok(Operation::read(key(name)?, 1)),
+        ["get", name, count] if count == format!("x{CROWD}") => Ok(Operation::read(key(name)?, CROWD)),
+        ["edit", name] => Ok(Operation::write(key(name)?)),
+        _ => Err(format!("expected `get cat`, `get cat x{CROWD}` or `edit cat`, not `{}`", truncate(item))),
+    }
+}
+
+/// Formats a press on a photo as `do=` has it.
+pub fn format_press(press: Operation) -> String {
+    let name = PHOTOS[press.key() as usize];
+    match press.n_readers() {
+        None => format!("edit {name}"),
+        Some(1) => format!("get {name}"),
+        Some(n) => format!("get {name} x{n}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use expect_test::expect;
+    use faultline_lab_kit::settings::setting::Config;
+    use faultline_lab_tests::settings;
+
+    use super::*;
+    use crate::settings::END;
+
+    #[test]
+    fn an_invalid_press_is_reported_and_the_others_are_kept() {
+        settings::check::<CacheConfig>(
+            "show=photos&do=get  cat; get dog;edit cat x12;;get moon x12;edit tree",
+            expect![[r#"
+                show=photos&do=get+cat;get+moon+x12;edit+tree
+                do: expected cat, boat, tree or moon, not `dog`; skipped
+                do: expected `get cat`, `get cat x12` or `edit cat`, not `edit cat x12`; skipped"#]],
+        );
+    }
+
+    #[test]
+    fn a_long_list_is_cut_with_a_warning_and_takes_no_more_presses() {
+        let (mut config, warnings) = CacheConfig::from_query(&format!("show=photos&do={}", "get+cat;".repeat(101)));
+        assert_eq!(warnings[0].message, "expected at most 100 requests and edits, not 101; used the first 100");
+        let effect = config.press(&Operation::write(0), Tick::ZERO);
+        assert_eq!(config.presses, [Operation::read(0, 1); PRESSES_MAX]);
+        assert!(effect.is_empty() && effect.end <= END);
+    }
+}

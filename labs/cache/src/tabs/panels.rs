@@ -1,0 +1,166 @@
+//! Tab contents of the caching lab: hit ratio by cache size, metrics with their formulae, TTL expiry and further
+//! settings.
+
+use faultline_lab_kit::controls::fields;
+use faultline_lab_kit::page_state::session::Session;
+use faultline_model::caching::EvictionPolicy;
+use faultline_model::caching::cache_aside::Step;
+use faultline_model::caching::cold_start::{CLIENT_TIMEOUT_US, ColdStartOutcome, END_S};
+use faultline_model::caching::hits::HitCounts;
+use faultline_model::maths::caching::measured_hit_ratio;
+use faultline_model::tick::Tick;
+use faultline_platform::jobs;
+use faultline_ui::table::{Row, head, row, table};
+use faultline_ui::widgets::{hint, panel, paragraph, placeholder, status};
+use faultline_viz::chart::{Axis, Chart, Series, chart};
+use faultline_viz::verdicts::{VerdictLine, VerdictStatus, verdicts};
+use yew::prelude::*;
+
+use super::CacheTabProps;
+use crate::run::slots::Score;
+use crate::run::{CacheRun, SIZES_PERCENT, charted_policies, outage};
+use crate::settings::CacheConfig;
+use crate::strings;
+use crate::view::JOB_STRINGS;
+
+/// Renders the chart of hit ratio against cache size for a few policies.
+pub fn by_size(props: &CacheTabProps) -> Html {
+    let bar = jobs::progress_bar(&props.sweep_progress, &JOB_STRINGS);
+    let sized = props.sweep.as_ref().and_then(|done| match &done.run {
+        CacheRun::Policies(counts) => Some((&done.config, counts)),
+        _ => None,
+    });
+    let chart_view = sized.map_or_else(placeholder, |(config, counts)| curves(config, counts, props));
+    panel("by-size", strings::BY_SIZE, vec![chart_view, bar, hint(strings::SIZES_HINT)])
+}
+
+fn curves(config: &CacheConfig, counts: &[HitCounts], props: &CacheTabProps) -> Html {
+    let line = |(policy, counts): (EvictionPolicy, &[HitCounts])| {
+        let shares = || counts.iter().map(measured_hit_ratio);
+        Series {
+            name: strings::policy_name(policy).to_owned(),
+            points: counts.iter().zip(shares()).map(|(at, share)| (at.capacity.into(), share.value * 100.0)).collect(),
+            band: shares()
+                .map(|share| ((share.value - share.half_width) * 100.0, (share.value + share.half_width) * 100.0))
+                .collect(),
+        }
+    };
+    let to = f64::from(config.n_keys);
+    chart(&Chart {
+        description: strings::SIZES_DESCRIPTION.to_owned(),
+        x: Axis { label: strings::SIZES_X.to_owned(), from: (to / 100.0).max(1.0), to, is_log: true, decimals: 0 },
+        y: Axis { label: strings::SIZES_Y.to_owned(), from: 0.0, to: 100.0, is_log: false, decimals: 1 },
+        series: charted_policies(config.policy).into_iter().zip(counts.chunks(SIZES_PERCENT.len())).map(line).collect(),
+        markers: Vec::new(),
+        cursor: Some(props.session.config.cache_size.into()),
+        is_narrow: props.layout.viewport.is_narrow,
+    })
+}
+
+/// Renders the verdicts on a cold start. The other views have none.
+pub fn guarantees(props: &CacheTabProps) -> Html {
+    let CacheRun::ColdStart(run) = &props.finished.run else { return placeholder() };
+    let outage = outage(run);
+    let show_at = outage.map(|(first, _)| Tick::from_secs(u64::from(first + 1)));
+
+    let has_recovered = outage.is_none_or(|(_, end)| end.is_some());
+    let mut recovery = verdict(strings::RECOVERS, has_recovered, strings::recovers(run), show_at);
+    if outage.is_none() {
+        recovery.status = VerdictStatus::NotTested;
+    }
+
+    let lines = [
+        verdict(strings::ANSWERED, outage.is_none(), strings::answered(run), show_at),
+        recovery,
+        verdict(strings::WARM, run.warm_ppm >= 500_000, strings::warm_hits(run), show_at),
+    ];
+    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &props.playhead)])
+}
+
+/// Builds a verdict. Only a violation keeps its `show_at`.
+fn verdict(name: &str, holds: bool, sentence: String, show_at: Option<Tick>) -> VerdictLine {
+    VerdictLine {
+        name: name.to_owned(),
+        status: if holds { VerdictStatus::Holds } else { VerdictStatus::Violated },
+        sentence,
+        show_at: if holds { None } else { show_at },
+    }
+}
+
+/// Renders the metrics of the run.
+pub fn metrics(props: &CacheTabProps) -> Html {
+    let config = &props.run_config;
+    let children = match &props.finished.run {
+        CacheRun::ColdStart(run) => {
+            vec![
+                paragraph(strings::cold_load(config, run)),
+                queue_delay_chart(config, run, props.layout.viewport.is_narrow),
+            ]
+        }
+        CacheRun::Policies(counts) => {
+            let line = |counts: &HitCounts| Row {
+                class: if counts.policy == config.policy { "here" } else { "" },
+                ..row(strings::policy_name(counts.policy), strings::policy_cells(config, counts))
+            };
+            let rows = counts.iter().map(line).collect();
+            vec![table(strings::METRICS, &head(&strings::POLICIES_COLUMNS), rows), hint(strings::FORMULAS)]
+        }
+        CacheRun::Slots(run) => {
+            let line = |(policy, steps): &(EvictionPolicy, Vec<Step>)| {
+                let Score { n_hits, n_requests } = Score::new(steps);
+                row(strings::policy_name(*policy), vec![n_hits.to_string(), (n_requests - n_hits).to_string()])
+            };
+            vec![table(strings::METRICS, &head(&strings::SLOTS_COLUMNS), run.policies.iter().map(line).collect())]
+        }
+    };
+    panel("figures", strings::METRICS, children)
+}
+
+/// Renders the chart of queueing delay at the database during the cold start.
+fn queue_delay_chart(config: &CacheConfig, run: &ColdStartOutcome, is_narrow: bool) -> Html {
+    let wait = |waiting: u32| f64::from(waiting) / f64::from(config.capacity);
+    let points: Vec<(f64, f64)> =
+        (0..).zip(&run.seconds).map(|(at, second)| (at.into(), wait(second.waiting))).collect();
+    let highest = points.iter().fold(2.0, |most: f64, (_, wait)| most.max(*wait));
+    let timeout = CLIENT_TIMEOUT_US as f64 / 1e6;
+    chart(&Chart {
+        description: strings::queue_description(config, run),
+        x: Axis { label: strings::QUEUE_X.to_owned(), from: 0.0, to: END_S.into(), is_log: false, decimals: 0 },
+        y: Axis { label: strings::QUEUE_Y.to_owned(), from: 0.0, to: highest, is_log: false, decimals: 1 },
+        series: vec![
+            Series { name: strings::QUEUE_SERIES.to_owned(), points, band: Vec::new() },
+            Series {
+                name: strings::CLIENT_TIMEOUT.to_owned(),
+                points: vec![(0.0, timeout), (END_S.into(), timeout)],
+                band: Vec::new(),
+            },
+        ],
+        markers: Vec::new(),
+        cursor: None,
+        is_narrow,
+    })
+}
+
+/// Renders the calculator for a key with a time to live (TTL).
+pub fn expiry(props: &CacheTabProps) -> Html {
+    let fields = fields(&props.session, "inline", &["every", "ttl"]);
+    panel(
+        "expiry",
+        strings::EXPIRY,
+        vec![fields, status(strings::expiry(&props.session.config)), hint(strings::EXPIRY_HINT)],
+    )
+}
+
+/// Renders the less common settings, omitting those shown beside the visualisation.
+pub fn more(session: &Session<CacheConfig>) -> Html {
+    use crate::settings::CacheView;
+    let keys: &[&str] = match session.config.view {
+        CacheView::ColdStart if session.config.per_s.is_some() => &["rule", "asks", "keys"],
+        CacheView::ColdStart if session.config.traffic.is_some() => &["rule", "asks", "db", "keys"],
+        CacheView::ColdStart => &["rule", "asks", "db", "busy", "keys"],
+        CacheView::Policies => &["keys"],
+        CacheView::Photos | CacheView::Typed => return placeholder(),
+    };
+    let fields = fields(session, "", keys);
+    panel("more", strings::MORE, vec![fields])
+}

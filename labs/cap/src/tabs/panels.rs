@@ -1,0 +1,240 @@
+//! The CAP lab's tab panels. Each answers a common question about CAP from runs of the current scenario.
+
+use faultline_lab_kit::controls::fields;
+use faultline_lab_kit::controls::lockable::lockable;
+use faultline_lab_kit::page_state::session::Session;
+use faultline_lab_kit::sim::client_stats::ClientStats;
+use faultline_lab_kit::sim::live_params::initial_config;
+use faultline_lab_kit::sim::strings as labels;
+use faultline_model::checks::Property;
+use faultline_model::maths::latency::Latency;
+use faultline_model::scenario::parse_steps;
+use faultline_model::tick::Tick;
+use faultline_ui::slider::{Slider, slider};
+use faultline_ui::table::{Row, head, row, table};
+use faultline_ui::widgets::{button, dynamic_text, hint, panel, paragraph, select, status};
+use yew::prelude::*;
+
+use super::CapTabProps;
+use crate::run::{SideRun, exact_latency};
+use crate::settings::{CapConfig, LIVE_NODES, NODE_CHOICES, Show, Side, Story, Workload};
+use crate::strings;
+
+/// The slider's maximum timeout, in milliseconds.
+const SLIDER_MAX_MS: i32 = 200;
+
+/// Says which run the other panels quote. Beside a live run, that is an example which is not on screen yet.
+pub fn example(props: &CapTabProps) -> Html {
+    let is_live = props.session().config.scenario.live.until.is_some();
+    let show = button(strings::SHOW_EXAMPLE, change_config(props.session(), |config| config.show = Show::Both));
+    html! {
+        <div class="quoted-run">
+            { paragraph(if is_live { strings::QUOTES_EXAMPLE } else { strings::QUOTES_PICTURE }) }
+            <p class="actions" hidden={!is_live}>{ show }</p>
+        </div>
+    }
+}
+
+/// Renders the panel on "CA" systems, and what happens to one under a partition.
+pub fn ca(props: &CapTabProps) -> Html {
+    let choose_ca = change_config(props.session(), |config| {
+        config.show = Show::Only(Side::Ca);
+        config.scenario.steps = config.without_faults().scenario.steps;
+    });
+    let add_partition = change_config(props.session(), |config| {
+        config.show = Show::Only(Side::Ca);
+        config.scenario.steps = parse_steps(&config.story.steps(config.nodes)).0;
+    });
+    let buttons = html! {
+        <p class="actions">
+            { button(strings::ASK_FOR_CA, choose_ca) }
+            { button(strings::PARTITION_CA, add_partition) }
+        </p>
+    };
+
+    // The outcome belongs to the "CA" system's run, so it waits until the picture shows that run.
+    let config = &props.session().config;
+    let is_shown = config.show == Show::Only(Side::Ca) && config.scenario.live.until.is_none();
+    let outcome = if is_shown { strings::ca(&props.all_runs().ca) } else { String::new() };
+    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(outcome)])
+}
+
+/// Returns a click handler that opens a changed finite scenario.
+fn change_config(session: &Session<CapConfig>, change: fn(&mut CapConfig)) -> Callback<MouseEvent> {
+    let session = session.clone();
+    Callback::from(move |_| {
+        let mut scene = session.config.finite();
+        scene.scenario.at = None;
+        scene.scenario.trace = None;
+        change(&mut scene);
+        session.play_in_view(scene);
+    })
+}
+
+/// Renders the panel that shows a slow network or a short timeout acting like a partition.
+pub fn delay(props: &CapTabProps) -> Html {
+    let slow = change_config(props.session(), |config| {
+        config.latency = Latency::Constant(Tick::from_millis(20));
+        config.scenario.steps = config.without_faults().scenario.steps;
+    });
+    panel(
+        "delay",
+        strings::DELAY,
+        vec![
+            hint(strings::DELAY_HINT),
+            lockable("timeout", timeout_slider(props.session())),
+            status(strings::delay(&props.session().config, &props.all_runs())),
+            html! { <p class="actions">{ button(strings::SLOW_DOWN, slow) }</p> },
+        ],
+    )
+}
+
+fn timeout_slider(session: &Session<CapConfig>) -> Html {
+    let timeout = session.config.timeout;
+    let field = Slider {
+        id: "timeout-ms",
+        label: strings::TIMEOUT_SLIDER,
+        min: 5,
+        max: SLIDER_MAX_MS,
+        value: (timeout.0 / Tick::MILLISECOND.0).to_string(),
+        value_text: labels::duration(timeout),
+    };
+
+    let own = session.clone();
+    let on_slide = Callback::from(move |(ms, is_gesture): (i32, bool)| {
+        let timeout = Tick::from_millis(u64::from(ms.unsigned_abs()));
+        own.change(is_gesture, move |config| config.timeout = timeout);
+    });
+    slider(field, &session.drag, on_slide)
+}
+
+/// Renders the PACELC panel: the latency of CP and AP without a partition.
+pub fn pacelc(props: &CapTabProps) -> Html {
+    let runs = props.all_runs();
+    let (cp, ap) = &runs.fault_free;
+    let line =
+        |name: &'static str, metric: fn(&ClientStats) -> String| row(name, vec![metric(&cp.stats), metric(&ap.stats)]);
+    let mut rows = vec![line(strings::MEDIAN, labels::median), line(strings::SLOWEST, labels::slowest)];
+    if let Some((cp, ap)) = exact_latency(&props.session().config.finite()) {
+        rows.push(row(strings::EXACT, vec![labels::duration(cp), labels::duration(ap)]));
+    }
+    let columns = head(&[strings::TIMES, strings::side(Side::Cp), strings::side(Side::Ap)]);
+    panel("pacelc", strings::PACELC, vec![table(strings::PACELC, &columns, rows), hint(strings::PACELC_HINT)])
+}
+
+/// Renders the same scenario under weak, eventual and strong consistency.
+pub fn levels(props: &CapTabProps) -> Html {
+    let runs = props.all_runs();
+    let rows = Show::Levels.sides().iter().map(|side| level_row(&runs.side(*side))).collect();
+    let run = change_config(props.session(), |config| config.show = Show::Levels);
+    panel(
+        "levels",
+        strings::LEVELS,
+        vec![
+            table(strings::LEVELS, &head(&strings::LEVEL_COLUMNS), rows),
+            hint(strings::LEVELS_HINT),
+            html! { <p class="actions">{ button(strings::RUN_LEVELS, run) }</p> },
+        ],
+    )
+}
+
+fn level_row(SideRun { side, stats }: &SideRun) -> Row {
+    let cells = vec![
+        stats.n_violations(Property::NoStaleRead).to_string(),
+        labels::answered(stats),
+        stats.conflicts.len().to_string(),
+        labels::median(stats),
+        labels::converged(stats).to_owned(),
+    ];
+    row(strings::side(*side), cells)
+}
+
+/// Renders C, A and P as commonly used, as the theorem defines them, and as observed in the runs.
+pub fn definitions(props: &CapTabProps) -> Html {
+    let cp = strings::cap_evidence(&props.all_runs().cp);
+    let ap = strings::cap_evidence(&props.all_runs().ap);
+    let line = |((terms, cp), ap): ((&[&'static str; 3], String), String)| {
+        stackable_row(terms[0], &strings::DEFINITION_COLUMNS, vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
+    };
+    let rows = strings::DEFINED.iter().zip(cp).zip(ap).map(line).collect();
+    let columns = head(&strings::DEFINITION_COLUMNS);
+    panel(
+        "definitions",
+        strings::DEFINITIONS,
+        vec![
+            table(strings::DEFINITIONS, &columns, rows),
+            paragraph(format!(
+                "CP: {}. AP: {}.",
+                strings::cap_summary(&props.all_runs().cp),
+                strings::cap_summary(&props.all_runs().ap)
+            )),
+            hint(strings::DEFINITIONS_HINT),
+        ],
+    )
+}
+
+/// Creates a row whose cells carry the names of their columns, which a phone shows in place of the header.
+fn stackable_row(name: &'static str, columns: &[&'static str], cells: Vec<String>) -> Row {
+    let cell = |(column, text): (&&'static str, String)| {
+        html! { <><span class="column-name">{ *column }{ ": " }</span>{ dynamic_text(text) }</> }
+    };
+    Row { cells: columns[1..].iter().zip(cells).map(cell).collect(), ..row(name, Vec::new()) }
+}
+
+/// Renders the table that classifies well-known systems.
+pub fn known_systems() -> Html {
+    let line = |[name, rest @ ..]: &[&'static str; 4]| {
+        stackable_row(name, &strings::SYSTEM_COLUMNS, rest.map(str::to_owned).to_vec())
+    };
+    let rows = strings::KNOWN_SYSTEMS.iter().map(line).collect();
+    panel(
+        "known",
+        strings::SYSTEMS,
+        vec![table(strings::SYSTEMS, &head(&strings::SYSTEM_COLUMNS), rows), hint(strings::SYSTEMS_HINT)],
+    )
+}
+
+/// Renders the settings that have no control elsewhere.
+pub fn settings(props: &CapTabProps) -> Html {
+    let session = props.session();
+    let parts = match session.config.scenario.live.until {
+        Some(_) => vec![
+            live_example(session),
+            live_servers(session),
+            fields(session, "", &["merge", "lat", "timeout", "sync"]),
+            html! { <p class="actions">{ button(strings::AS_SCENARIO, change_config(session, |_| {})) }</p> },
+        ],
+        None => vec![fields(session, "", &["story", "side", "nodes", "merge", "lat", "timeout", "sync"])],
+    };
+    panel("settings", strings::SETTINGS, parts)
+}
+
+/// Renders the number of servers in a live run. Any other number exists only as a finite scenario.
+fn live_servers(session: &Session<CapConfig>) -> Html {
+    let options = NODE_CHOICES.map(|nodes| (nodes.to_owned(), nodes.to_owned())).into();
+    let session = session.clone();
+    let on_select = Callback::from(move |value: String| {
+        let Ok(nodes) = value.parse() else { return };
+        let scene = session.config.finite();
+        session.play_in_view(scene.with(nodes, scene.story));
+    });
+    let servers = select(strings::NODES, options, &LIVE_NODES.to_string(), on_select);
+    lockable("nodes", html! { <><div class="fields">{ servers }</div>{ hint(strings::LIVE_NODES_HINT) }</> })
+}
+
+/// Renders the choice of example in a live run. The cart exists only as a finite scenario.
+fn live_example(session: &Session<CapConfig>) -> Html {
+    let stories = [("value", Story::Register), ("bank", Story::Bank), ("cart", Story::Cart)];
+    let options = stories.map(|(value, story)| (value.to_owned(), strings::story(story).to_owned())).into();
+    let selected = if session.config.workload == Workload::Bank { "bank" } else { "value" };
+    let session = session.clone();
+    let on_select = Callback::from(move |value: String| {
+        let start = CapConfig { show: session.config.show, ..initial_config() };
+        match value.as_str() {
+            "cart" => session.edit(CapConfig::default().with(start.nodes, Story::Cart)),
+            "bank" => session.restart(CapConfig { workload: Workload::Bank, ..start }),
+            _ => session.restart(start),
+        }
+    });
+    html! { <div class="fields">{ select(strings::STORY, options, selected, on_select) }</div> }
+}

@@ -1,0 +1,75 @@
+//! What the lab's page shows and says for a query.
+
+use faultline_lab_tests::descriptions::{assert_has, page};
+use faultline_lab_tests::instants::bubbles_of_step;
+use faultline_lab_tests::one_picture::{check_drawn, check_one_picture};
+use faultline_lab_tests::page::Page;
+use faultline_platform::content;
+use faultline_platform::query::encode_query;
+use faultline_viz::cluster::instant::UNKNOWN;
+
+use crate::CapConfig;
+
+#[test]
+fn cap_says_who_is_cut_off_and_which_guarantee_is_lost() {
+    let steps = "0 write c0 r0 x=1;50 partition r0 r1 | r2;60 write c0 r0 x=2;100 read c1 r2 x";
+    let open = |side| page::<CapConfig>(&format!("side={side}&do={steps}&at=400ms"));
+    assert_eq!(
+        open("ap").description(),
+        "AP system: always answers. S1 and S2 hold 2. S3 holds the old 1. \
+         The network is partitioned: S1 and S2 cannot reach S3. Ana uses S1. Ana saved 2. Ben uses S3. \
+         Ben got 1 (should be 2): stale read. Consistency is lost, and availability is kept."
+    );
+    assert_has(&open("cp").description(), &["Ben was refused", "and availability is lost."]);
+    let both = ["CP system: consistency is", "AP system: consistency is lost, and availability is kept."];
+    assert_has(&open("both").spoken_text("result-text"), &both);
+}
+
+#[test]
+fn a_server_in_the_fog_knows_only_its_own_value() {
+    let story = &content::exercises("cap").story;
+    let step = story.iter().position(|step| step.has_view(content::ViewOption::Fog)).expect("a step in the fog");
+    let text = page::<CapConfig>(&format!("step={}", step + 1)).description();
+    assert_has(&text, &["You are S3, and cannot see S1 and S2. S3 holds 1."]);
+    assert!(["the old", "S2 hold", "Ana saved"].iter().all(|it| !text.contains(it)), "{text}");
+}
+
+#[test]
+fn every_story_step_challenge_figure_and_card_has_the_labs_own_picture() {
+    check_one_picture::<CapConfig>("two-sides");
+}
+
+#[test]
+fn an_outdated_balance_or_cart_is_marked_like_any_old_value() {
+    let n_old = |steps: &str| {
+        let query = encode_query(&format!("side=ap&merge=merge&at=60ms&do={steps}"));
+        Page::at::<CapConfig>(&query).texts_of_each("old").len()
+    };
+    assert_eq!(n_old("0 write c0 r0 b=100;30 partition r0 | r1 r2;40 withdraw c0 r0 b=80;90 heal"), 2);
+    assert_eq!(n_old("0 add c0 r0 cart=milk;30 partition r0 r1 | r2;40 add c0 r0 cart=eggs;90 heal"), 1);
+    assert_eq!(n_old("0 add c0 r0 cart=milk;0 add c1 r2 cart=eggs;90 read c0 r0 cart"), 0);
+}
+
+#[test]
+fn the_picture_shows_what_decided_the_outcome() {
+    check_drawn::<CapConfig>("live=48ms&side=ap&workload=value&lat=3ms&timeout=14ms&do=0 partition r0 r1 | r2", "S3 0");
+    check_drawn::<CapConfig>(
+        "lat=50ms&timeout=500ms&do=0 write c0 r0 x=1;300 read c1 r1 x&at=502ms",
+        "Ben waited 202 ms",
+    );
+    check_drawn::<CapConfig>("story=cart&at=492ms", "Ana’s write is gone");
+    check_drawn::<CapConfig>("story=cart&at=492ms", "lost write");
+    check_drawn::<CapConfig>("story=cart&merge=merge&at=492ms", "C by luck");
+    check_drawn::<CapConfig>("story=bank&at=140ms", "stale balance");
+    check_drawn::<CapConfig>(
+        "live=45ms&side=ap&story=bank&lat=3ms&timeout=14ms&do=0 partition r0 | r1 r2",
+        "Ben Withdrew 80",
+    );
+    check_drawn::<CapConfig>("story=bank&at=140ms", "160 of 100 paid out");
+    check_drawn::<CapConfig>("side=cp&do=0 write c0 r0 x=1;30 partition r0 > r1 r2&at=31ms", "one-way partition");
+}
+
+#[test]
+fn ben_has_no_answer_while_the_class_votes_on_it() {
+    assert_eq!(bubbles_of_step::<CapConfig>(5), ["Saved 2", UNKNOWN]);
+}

@@ -1,0 +1,38 @@
+//! The CAP lab's page: the systems with a shared playhead, and the tabs.
+
+mod controls;
+
+use faultline_lab_kit::clip::RunClip;
+use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::descriptor::StaticViewProps;
+use faultline_lab_kit::lazy_rest;
+use faultline_lab_kit::settings::setting::Config;
+use faultline_lab_kit::why::render_why;
+use faultline_ui::lazy_view;
+
+use self::controls::{controls, priced_controls};
+use super::run::finite::{card_run, finite_run};
+use super::settings::CapConfig;
+use super::tabs;
+
+pub static PAGE: ClusterSpec<CapConfig> =
+    ClusterSpec { class: "simulated core cap side-by-side", controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<CapConfig> = cap_rest(ClusterRest {
+        controls: priced_controls,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = cap_static::cap_clip(clip); }
+
+/// Runs a scenario for a card to play. It has no C/A/P diagram, which would answer some questions.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = CapConfig::from_query(&props.query).0;
+    card_run(&config).clip(super::picture::measures::overlay, super::picture::description::system_without_verdict)
+}

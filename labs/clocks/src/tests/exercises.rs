@@ -1,0 +1,14 @@
+//! The lab's story, questions and goals, played through the reducer.
+
+use faultline_lab_tests::page::{Page, open};
+
+use crate::ClocksConfig;
+
+#[test]
+fn only_total_order_draws_a_sequence_number() {
+    let draws = |order: &str| {
+        let state = open::<ClocksConfig>(&format!("mode=play&view=broadcast&order={order}"));
+        Page::new(&state).has_class("control-message")
+    };
+    assert_eq!(["causal", "total"].map(draws), [false, true]);
+}

@@ -1,0 +1,82 @@
+//! What a press in the picture does: run a case, crash a server, or change a live run at the playhead.
+
+use faultline_lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
+use faultline_lab_kit::live::UserActionKind;
+use faultline_lab_kit::page_state::session::Session;
+use faultline_lab_kit::sim::live_params::config_at;
+use faultline_model::ids::Endpoint;
+use faultline_model::scenario::{Action, Links, STEPS_MAX, Step};
+use faultline_model::tick::Tick;
+use faultline_ui::text_field::InputValue;
+use faultline_viz::playback::{PlaySegment, Playhead};
+use yew::Callback;
+
+use crate::settings::FamiliesConfig;
+use crate::settings::cases::Case;
+
+/// The page's state as of the current render, with the ways to change its run.
+#[derive(Clone)]
+pub struct Actions {
+    pub session: Session<FamiliesConfig>,
+    pub playhead: Playhead,
+}
+
+impl Actions {
+    pub fn handler<T: 'static>(&self, handle: fn(&Actions, T)) -> Callback<T> {
+        let actions = self.clone();
+        Callback::from(move |value| handle(&actions, value))
+    }
+
+    pub fn run_case(&self, case: Case) {
+        self.replay(case.applied_to(&config_at(&self.session.config, self.playhead.now())));
+    }
+
+    /// Crashes or restarts a server: in a live run at the playhead, and otherwise for the whole run.
+    pub fn toggle_server(&self, (server, is_down): (u8, bool)) {
+        let fault = if is_down { Action::Restart(server) } else { Action::Crash(server) };
+        let is_gesture = false;
+        match self.session.config.scenario.live.until {
+            Some(_) => self.act_live(UserActionKind::Step(fault), is_gesture),
+            None => self.replay(with_server(&self.session.config, server, is_down)),
+        }
+    }
+
+    /// Cuts A off from the other servers of a live run, or heals all partitions.
+    pub fn toggle_partition(&self, is_partitioned: bool) {
+        let sides = vec![vec![Endpoint::Replica(0)], vec![Endpoint::Replica(1), Endpoint::Replica(2)]];
+        let fault = if is_partitioned { Action::Heal(None) } else { Action::Partition(Links::Between(sides)) };
+        let is_gesture = false;
+        self.act_live(UserActionKind::Step(fault), is_gesture);
+    }
+
+    /// Changes a setting of a live run at the playhead.
+    pub fn set_live(&self, (key, input): (&'static str, InputValue)) {
+        self.act_live(UserActionKind::Set(key, input.text), input.is_gesture);
+    }
+
+    fn act_live(&self, kind: UserActionKind, is_gesture: bool) {
+        let at = self.playhead.now();
+        let time = ActionTime { at, now: self.session.config.scenario.live.until.unwrap_or_default().max(at) };
+        for action in live_actions(&self.session.state, time, kind, is_gesture) {
+            self.session.dispatch(action);
+        }
+    }
+
+    fn replay(&self, scene: FamiliesConfig) {
+        self.playhead.request_segment(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None });
+        self.session.edit(scene);
+    }
+}
+
+/// Returns a finite scenario in which a server is up, or down, from start to end.
+pub fn with_server(config: &FamiliesConfig, server: u8, is_up: bool) -> FamiliesConfig {
+    let mut next = config.clone();
+    let scenario = &mut next.scenario;
+    scenario.steps.retain(|step| step.action != Action::Crash(server) && step.action != Action::Restart(server));
+    if !is_up && scenario.steps.len() < STEPS_MAX {
+        scenario.steps.insert(0, Step::once(Tick::ZERO, Action::Crash(server)));
+    }
+    scenario.at = None;
+    scenario.trace = None;
+    next
+}

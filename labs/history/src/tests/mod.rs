@@ -1,0 +1,9 @@
+//! The checks that every lab of this kind runs, and the tests of this lab as a whole.
+
+mod laws;
+
+use faultline_lab_tests::lab_tests;
+
+use crate::HistoryConfig;
+
+lab_tests!(HistoryConfig);

@@ -1,0 +1,116 @@
+//! Tab contents of the multi-leader lab: write conflicts, the latency cost of a single remote leader, and replication
+//! topologies.
+
+use faultline_lab_kit::sim::client_stats::ClientStats;
+use faultline_lab_kit::sim::strings as labels;
+use faultline_model::checks::Property;
+use faultline_model::protocols::multi_leader::{Conflicts, Topology};
+use faultline_ui::table::{Row, head, row, table, text};
+use faultline_ui::widgets::{hint, panel, paragraph};
+use faultline_viz::names::Names;
+use yew::prelude::*;
+
+use crate::run::{MultiLeaderRun, PropagationStats, closed_form_latency, write_latencies};
+use crate::settings::{MultiConfig, TOPOLOGIES};
+use crate::{run, strings};
+
+/// Renders the conflicting writes with their version vectors, and the writes that were lost.
+pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
+    let names = Names(config.server_names());
+    let mut children = vec![conflict_list(run, names)];
+    if config.conflicts == Conflicts::LastWriteWins {
+        children.push(html! { <h3>{ strings::LOST }</h3> });
+        children.push(lost_write_list(run, names));
+    }
+    children.push(hint(strings::CONFLICTS_HINT));
+    panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, children)
+}
+
+fn conflict_list(run: &MultiLeaderRun, names: Names) -> Html {
+    let stats = &run.stats;
+    if stats.conflicts.is_empty() {
+        return paragraph(labels::NO_CONFLICT);
+    }
+
+    let items = stats.conflicts.iter().enumerate().map(|(index, conflict)| {
+        let requests = labels::conflict_with(conflict, stats.operations(), labels::named_request);
+        let vectors = names.replace_ids(&strings::vectors(conflict, run).unwrap_or_default());
+        html! { <li key={index}>{ requests }{ ". " }<code>{ vectors }</code></li> }
+    });
+    html! { <ul>{ for items }</ul> }
+}
+
+fn lost_write_list(run: &MultiLeaderRun, names: Names) -> Html {
+    let lost_writes = run.lost_writes();
+    if lost_writes.is_empty() {
+        return paragraph(strings::NOTHING_LOST);
+    }
+
+    let items = lost_writes.iter().enumerate().map(|(index, lost)| {
+        let sentence = strings::lost(lost, run.stats.operations(), labels::named_request);
+        html! { <li key={index}>{ names.replace_ids(&sentence) }</li> }
+    });
+    html! { <ul>{ for items }</ul> }
+}
+
+/// Renders write latency with a leader in each data centre and with a single leader in the first.
+pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
+    let multi = &run.stats;
+    let single = &run::single_leader_stats(config);
+    let mut rows: Vec<Row> = (0..config.sites).map(|site| latency_row(config, site, multi, single)).collect();
+
+    let count = |name, metric: fn(&ClientStats) -> usize| {
+        row(name, vec![metric(multi).to_string(), metric(single).to_string()])
+    };
+    rows.push(count(strings::NO_ANSWER, ClientStats::n_refused));
+    rows.push(count(strings::LOST_WRITES, |stats| stats.n_violations(Property::NoAckedWriteLost)));
+    rows.push(count(strings::N_CONFLICTS, |stats| stats.conflicts.len()));
+
+    let table = table(strings::REMOTE_LEADER, &head(&strings::REMOTE_LEADER_COLUMNS), rows);
+    panel("far", strings::REMOTE_LEADER, vec![table, hint(strings::REMOTE_LEADER_HINT)])
+}
+
+fn latency_row(config: &MultiConfig, site: u8, multi: &ClientStats, single: &ClientStats) -> Row {
+    let (multi_formula, single_formula) = closed_form_latency(config, site).unzip();
+    let cells = [(multi, multi_formula), (single, single_formula)].map(|(stats, formula)| {
+        let measured = strings::latencies(write_latencies(stats, config, site));
+        html! { <>{ measured }<small>{ formula.map(strings::closed_form).unwrap_or_default() }</small></> }
+    });
+    Row { class: "", name: text(strings::city(site).to_owned()), cells: cells.into() }
+}
+
+/// Renders a small diagram of a topology, with arrows for the ring.
+fn topology_icon(topology: Topology, sites: u8) -> Html {
+    let lines = match (sites, topology) {
+        (2, _) => "M6 20H38",
+        (_, Topology::AllToAll) => "M22 7L38 33H6z",
+        (_, Topology::Ring) => "M22 7L38 33H6zM27 23L30 20L31 25M25 30L21 33L25 36M12 17L14 20L18 19",
+        (_, Topology::Star) => "M38 33L22 7L6 33",
+    };
+    let leaders = if sites == 2 { &[(6, 20), (38, 20)][..] } else { &[(22, 7), (38, 33), (6, 33)] };
+    let leader = |(x, y): &(i32, i32)| html! { <circle key={*x} cx={x.to_string()} cy={y.to_string()} r="5" /> };
+    html! {
+        <svg class="topology-icon" viewBox="0 0 44 40" width="44" height="40" aria-hidden="true">
+            <path d={lines} />
+            { for leaders.iter().map(leader) }
+        </svg>
+    }
+}
+
+/// Renders how the same updates propagate under each topology.
+pub fn topologies(config: &MultiConfig) -> Html {
+    let line = |((_, topology), propagation): (&(&str, Topology), &PropagationStats)| Row {
+        class: if *topology == config.topology { "own" } else { "" },
+        name: html! {
+            <span class="way">{ topology_icon(*topology, config.sites) }{ strings::topology(*topology) }</span>
+        },
+        cells: strings::propagation_cells(propagation).into_iter().map(text).collect(),
+    };
+    let rows = TOPOLOGIES.iter().zip(&run::topologies(config)).map(line).collect();
+    let mut children = vec![table(strings::TOPOLOGIES, &head(&strings::TOPOLOGY_COLUMNS), rows)];
+    if config.sites == 2 {
+        children.push(paragraph(strings::TWO_LEADERS_NOTE));
+    }
+    children.push(hint(strings::TOPOLOGIES_HINT));
+    panel("topologies", strings::TOPOLOGIES, children)
+}

@@ -1,0 +1,51 @@
+//! The main idea of the Theory tab, with its figure from the example.
+
+use faultline_lab_kit::sections::theory::{self, Chapter};
+use faultline_model::placement::example::{Axis, N_SERVERS, Ranges};
+use faultline_viz::shapes::{self, picture_size, text};
+use yew::prelude::*;
+
+use crate::picture::example::strings;
+use crate::picture::example::svg::{Interaction, keys_and_axis};
+use crate::picture::example::view_model::{AXIS_HEIGHT, ExampleScene};
+use crate::settings::example::{ExampleConfig, Requests};
+
+/// Renders the Theory tab's first chapter. Its figure runs the same range query on key ranges and on hash ranges.
+pub fn main_idea(is_narrow: bool) -> Html {
+    theory::main_idea(Chapter {
+        part: "",
+        title: strings::IDEA,
+        paragraphs: strings::IDEA_PARAGRAPHS.map(str::to_owned).to_vec(),
+        figure: figure(is_narrow),
+        note: html! { strings::IDEA_SOURCE },
+    })
+}
+
+fn figure(is_narrow: bool) -> Html {
+    let quartiles = Ranges::new(Axis::FirstLetter, [3, 6, 12]).expect("the boundaries rise");
+    let scenes = [quartiles, Ranges::equal(Axis::Hash)].map(|ranges| {
+        let config = ExampleConfig { is_shown: true, ranges, requests: Requests::RangeQuery, ..Default::default() };
+        let is_asking = false;
+        ExampleScene::new(&config, is_narrow, is_asking)
+    });
+    let results = scenes.each_ref().map(|scene| strings::idea_result(&scene.config, &scene.outcome));
+
+    let height = scenes[0].geometry.axis_y + AXIS_HEIGHT + 56;
+    let halves = (0..2).map(|nth| figure_half(&scenes[nth], &results[nth], nth as i32 * height + 24)).collect();
+    shapes::inert_picture([picture_size(is_narrow)[0], 2 * height - 8], results.join(" "), halves)
+}
+
+/// Draws one strategy's keys and ranges, with the servers' names below them.
+fn figure_half(scene: &ExampleScene, result: &str, top: i32) -> Html {
+    let names = (0..N_SERVERS).map(|server| {
+        let [from, to] = scene.geometry.range_x(scene.config.ranges, server);
+        text("", [(from + to) / 2, scene.geometry.axis_y + AXIS_HEIGHT + 17], 15, strings::server(server))
+    });
+    html! {
+        <g transform={format!("translate(0 {top})")}>
+            { text("start", [5, -8], 15, result.to_owned()) }
+            { keys_and_axis(scene, &Interaction::default()) }
+            { for names }
+        </g>
+    }
+}

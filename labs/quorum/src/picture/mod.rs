@@ -1,0 +1,46 @@
+//! The lab's picture: a row of replicas between Ana and Ben, or a column if there are coordinators or stand-ins.
+
+pub mod description;
+pub mod layout;
+pub mod overlay;
+pub mod read_outs;
+
+use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
+use faultline_model::tick::Tick;
+use faultline_viz::cluster::canvas::OverlayContext;
+use faultline_viz::cluster::cast::Cast;
+use faultline_viz::cluster::description::SystemState;
+use yew::Html;
+
+use self::layout::{cluster_layout, row_layout};
+use self::overlay::overlay;
+use self::read_outs::ReadOuts;
+use super::settings::QuorumConfig;
+
+impl LivePicture for QuorumConfig {
+    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
+        let catch_up = model.panels[0].lab_data.get().expect("`simulate` records the hints");
+        let column = || cluster_layout(&Cast::live(self.n + self.n_active_spares(), &[]), self.n, catch_up, is_narrow);
+        row_layout(self, catch_up, is_narrow).unwrap_or_else(column)
+    }
+
+    fn slowdown(&self) -> Tick {
+        Tick::from_millis(if self.distances.is_some() { 30 } else { 5 })
+    }
+
+    fn overlay(context: &OverlayContext) -> Html {
+        overlay(context)
+    }
+
+    fn describe_settings(&self) -> String {
+        description::settings(self)
+    }
+
+    fn describe_read_outs(&self, at: Tick) -> Vec<String> {
+        ReadOuts::at(self, at).map(|read_outs| read_outs.sentences().into()).unwrap_or_default()
+    }
+
+    fn describe_system(system: &SystemState) -> Vec<String> {
+        description::system(system)
+    }
+}

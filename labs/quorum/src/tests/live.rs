@@ -1,0 +1,32 @@
+//! The lab's live run.
+
+use faultline_lab_kit::cluster_page::dispatch::{ActionTime, record_pause};
+use faultline_lab_kit::live::unaided::unaided_counts;
+use faultline_lab_kit::page_state::scene;
+use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_model::tick::Tick;
+
+use crate::QuorumConfig;
+
+#[test]
+fn a_pause_is_recorded_wherever_it_is_in_the_run() {
+    // The playhead, how far the run has advanced, and the end that the link must have.
+    for (at, now, until) in [(300, 300, 300), (200, 200, 200), (250, 300, 300), (100, 100, 200)] {
+        let [at, now, until] = [at, now, until].map(Tick::from_millis);
+        let mut config: QuorumConfig = scene::parse("live=200ms");
+
+        record_pause(&mut config, ActionTime { at, now });
+        assert_eq!((config.scenario().at, config.scenario().live.until), (Some(at), Some(until)));
+    }
+}
+
+#[test]
+fn only_quorums_that_can_miss_each_other_give_stale_reads_unaided() {
+    let n_stale = |r: u8| {
+        let query = format!("live=80ms&r={r}&lat=6ms..7ms&timeout=24ms&do=1 partition c0 | r2");
+        let counts = unaided_counts(&scene::parse::<QuorumConfig>(&query));
+        counts.into_iter().find(|(name, _)| *name == "stale_reads").expect("the lab counts them").1
+    };
+    assert!(n_stale(1) > 0);
+    assert_eq!(n_stale(2), 0);
+}

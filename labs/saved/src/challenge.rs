@@ -1,0 +1,77 @@
+//! Challenge conditions of the crash recovery lab: atomicity, durability, the steps used and throughput.
+
+use faultline_lab_kit::goals::values::{setting_value, whole};
+use faultline_lab_kit::goals::{Condition, Table};
+use faultline_model::maths::durability::durable_writes_per_second;
+use faultline_model::storage::power_cut::{CrashPoint, FsyncMode, Step};
+
+use super::settings::SavedConfig;
+use super::step_order::STEPS;
+use super::{report, strings};
+
+/// Returns the lab's table of goal measures.
+pub fn measures() -> Table<SavedConfig, [CrashPoint]> {
+    let mut table = Table::<SavedConfig, [CrashPoint]>::default();
+    add_guarantee_measures(&mut table);
+    add_step_measures(&mut table);
+    add_throughput_measures(&mut table);
+    table
+}
+
+fn add_guarantee_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
+    table.flag("whole", "yes", |config, crash_points| {
+        let [is_atomic, _] = kept_guarantees(config, crash_points);
+        Condition::new(strings::ATOMICITY, is_atomic)
+    });
+    table.flag("kept", "yes", |config, crash_points| {
+        let [_, is_durable] = kept_guarantees(config, crash_points);
+        Condition::new(strings::DURABILITY, is_durable && config.order.steps.contains(&Step::Ack))
+    });
+    table.flag("gone", "yes", |config, crash_points| {
+        let [_, is_durable] = kept_guarantees(config, crash_points);
+        Condition::new(strings::GOAL_LOST, !is_durable && !crash_points.is_empty())
+    });
+}
+
+fn add_step_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
+    let steps: Vec<_> = STEPS.iter().map(|(_, step)| (report::step(*step), *step)).collect();
+    table.choice("does", "clear the log", &steps, |config, _, step| {
+        Condition::new(strings::goal_has_step(strings::step(step)), config.order.steps.contains(&step))
+    });
+    table.choice("leaves_out", "write the log", &steps, |config, _, step| {
+        Condition::new(strings::goal_omits_step(strings::step(step)), !config.order.steps.contains(&step))
+    });
+    table.flag("forced", "yes", |config, _| {
+        let force_at = config.order.steps.iter().position(|step| *step == Step::FsyncLog);
+        let ack_at = config.order.steps.iter().position(|step| *step == Step::Ack);
+        let is_forced = force_at.zip(ack_at).is_some_and(|(force_at, ack_at)| force_at < ack_at);
+        Condition::new(strings::GOAL_FORCED, is_forced && config.fsync == FsyncMode::Works)
+    });
+    table.bound("forces_max", "1", whole::<u32>, |config, _, max| {
+        let n = config.order.steps.iter().filter(|step| matches!(step, Step::FsyncLog | Step::FsyncPages)).count();
+        Condition::new(strings::goal_forces(max.value, n), max.admits(n as u32))
+    });
+}
+
+fn add_throughput_measures(table: &mut Table<SavedConfig, [CrashPoint]>) {
+    table.parsed("takes", "5ms", parse_force_time, |config, _, time| {
+        Condition::new(strings::goal_force_time(&time), config.force_time.compact() == time)
+    });
+    table.bound("per_second", "10000", whole, |config, _, min| {
+        let n_forces = config.order.n_forces_before_ack().unwrap_or_default();
+        let is_met = n_forces > 0
+            && durable_writes_per_second(config.group_size, config.force_time, n_forces)
+                .is_none_or(|saved| min.admits(saved));
+        Condition::new(strings::goal_per_second(min.value), is_met)
+    });
+}
+
+/// Returns whether atomicity and durability hold at every power cut. Neither does if there is no cut.
+fn kept_guarantees(config: &SavedConfig, crash_points: &[CrashPoint]) -> [bool; 2] {
+    strings::guarantees(&config.plan(), crash_points)
+        .map(|(_, violation)| violation.is_none() && !crash_points.is_empty())
+}
+
+fn parse_force_time(text: &str) -> Result<String, String> {
+    setting_value::<SavedConfig>("takes", text)
+}

@@ -1,0 +1,39 @@
+//! Page component of the single-leader lab: the cluster, with the main controls beside it and the tabs.
+
+use faultline_lab_kit::clip::RunClip;
+use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::descriptor::StaticViewProps;
+use faultline_lab_kit::lazy_rest;
+use faultline_lab_kit::settings::setting::Config;
+use faultline_lab_kit::why::render_why;
+use faultline_ui::lazy_view;
+use faultline_viz::cluster::description::describe_system;
+use yew::prelude::*;
+
+use super::controls::main_controls;
+use super::finite::finite_run;
+use super::settings::LeaderConfig;
+use super::{play, tabs};
+
+pub static PAGE: ClusterSpec<LeaderConfig> =
+    ClusterSpec { class: "simulated single-leader", controls: main_controls, rest: &REST };
+
+lazy_rest! {
+    static REST: ClusterRest<LeaderConfig> = single_leader_rest(ClusterRest {
+        controls: play::controls,
+        finite: finite_run,
+        action_menu: tabs::action_menu,
+        tabs: tabs::render_tabs,
+        why: Some(render_why),
+        shared: SharedRest::NEW,
+    });
+}
+
+lazy_view! { pub static CLIP: StaticViewProps => RunClip = single_leader_static::single_leader_clip(clip); }
+
+/// Runs a scenario for a card to play.
+fn clip(props: &StaticViewProps) -> RunClip {
+    let config = LeaderConfig::from_query(&props.query).0;
+    let is_narrow = true;
+    finite_run(&config, is_narrow).clip(|_| Html::default(), describe_system)
+}

@@ -1,0 +1,22 @@
+//! The checks that every lab of this kind runs, and the tests of this lab as a whole.
+
+mod briefs;
+mod cases;
+mod laws;
+mod page;
+mod reports;
+mod runs;
+mod why;
+
+use faultline_lab_tests::why::raw::RawRun;
+use faultline_lab_tests::{lab_tests, why_tests};
+use faultline_model::store::StoreRun;
+
+use crate::StoreConfig;
+
+lab_tests!(StoreConfig);
+why_tests!(StoreConfig, raw_runs);
+
+fn raw_runs(config: &StoreConfig) -> Vec<RawRun> {
+    vec![RawRun::from_store(&StoreRun::new(&config.scenario, config.now()))]
+}

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::Read;
 
 use clap::{Args, ValueEnum};
-use faultline_model::consistency::{Assessment, FULL_BUDGET, History, Model, Verdict, assess};
+use faultline_model::analysis::consistency::{Assessment, FULL_BUDGET, History, Model, Verdict, assess};
 use faultline_platform::history_file::{self, BYTES_MAX, Change, Choices, Dependency, ImportedHistory};
 
 /// The flags that settle what a file leaves open.

@@ -4,12 +4,12 @@ use std::fmt::Write;
 use std::rc::Rc;
 use std::time::Duration;
 
-use faultline_model::checks::{Property, one_leader};
+use faultline_model::analysis::checks::{Property, one_leader};
 use faultline_model::job;
-use faultline_model::run_file::{RecordedRun, RunFileError};
-use faultline_model::scenario::write_steps;
-use faultline_model::trace::Recording;
-use faultline_model::world::Setup;
+use faultline_model::sim::run_file::{RecordedRun, RunFileError};
+use faultline_model::sim::scenario::write_steps;
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::Setup;
 use faultline_platform::query::{self, QUERY_MAX};
 use faultline_platform::route::{CLI_RUN, Route};
 use faultline_quickjs::with_watchdog;

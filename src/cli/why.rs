@@ -3,9 +3,9 @@
 use faultline::labs;
 use faultline_lab_kit::descriptor::LabDescriptor;
 use faultline_lab_kit::why::{ChangeReport, Explanation, MomentReport};
-use faultline_model::explain::Verdict;
-use faultline_model::history::Value as Stored;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::Verdict;
+use faultline_model::sim::history::Value as Stored;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::LABS;
 use serde_json::{Value, json};
 

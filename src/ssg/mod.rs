@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline_model::prng::Fnv1a;
+use faultline_model::units::prng::Fnv1a;
 use faultline_platform::build_info::BuildInfo;
 use faultline_platform::content::{self, Block, LABS, TextBundle, exercises_file};
 use faultline_platform::loader::{EDITOR_STYLES, STORY_EDITOR_STYLES, stylesheet_file};

@@ -22,8 +22,8 @@ const RULES: &[Rule] = &[
         forbidden: &["std::time", "std::thread", "std::env", "std::fs"],
     },
     Rule {
-        reason: "the model uses floats only in `maths`",
-        applies_to: |path| is_model(path) && !path.starts_with("crates/model/src/maths/"),
+        reason: "the model uses floats only for formulas and statistics",
+        applies_to: |path| is_model(path) && !may_use_floats(path),
         forbidden: &["f32", "f64"],
     },
     Rule {
@@ -119,6 +119,14 @@ fn must_be_reproducible(path: &str) -> bool {
 
 fn is_model(path: &str) -> bool {
     path.starts_with("crates/model/src/")
+}
+
+/// Returns whether a file of the model has formulas or statistics, and no state of a simulated system.
+fn may_use_floats(path: &str) -> bool {
+    const MODULES: &str = "formulas statistics reliability capacity election estimates latency load_skew quorum_round \
+        staleness throughput wars";
+    let is_in = |module: &str| path.trim_end_matches(".rs").split('/').any(|segment| segment == module);
+    MODULES.split_whitespace().any(is_in) && !is_in("block_diagram")
 }
 
 /// Returns whether a file is a part of the app in the browser.
@@ -275,12 +283,12 @@ fn check(path: &str, text: &str, expect: Expect) {
 #[test]
 fn forbidden_words_are_reported() {
     check(
-        "crates/model/src/world.rs",
+        "crates/model/src/sim/world.rs",
         "//! No `f64`, no `HashMap` here.\nuse std::time::Instant;\nlet yews = f64::MAX; // f32\nuse HashMap;\n",
         expect![[r#"
-            crates/model/src/world.rs:2: `std::time`: the model uses no clock or I/O
-            crates/model/src/world.rs:3: `f64`: the model uses floats only in `maths`
-            crates/model/src/world.rs:4: `HashMap`: hash order is not reproducible; use a BTreeMap or BTreeSet, or the model's `lookup`
+            crates/model/src/sim/world.rs:2: `std::time`: the model uses no clock or I/O
+            crates/model/src/sim/world.rs:3: `f64`: the model uses floats only for formulas and statistics
+            crates/model/src/sim/world.rs:4: `HashMap`: hash order is not reproducible; use a BTreeMap or BTreeSet, or the model's `lookup`
         "#]],
     );
     check(
@@ -299,7 +307,7 @@ fn forbidden_words_are_reported() {
         "#]],
     );
     check("labs/quorum/src/tabs/metrics.rs", "fn working() -> Html {}\n", expect![[""]]);
-    check("crates/model/src/maths/probability.rs", "pub struct Probability(f64);\n", expect![[""]]);
+    check("crates/model/src/statistics/probability.rs", "pub struct Probability(f64);\n", expect![[""]]);
     check(
         "crates/ui/src/slider.rs",
         "html! { <p>{ \"style=\" }</p> }\nhtml! { <p style={x} /> }\n",

@@ -1,13 +1,13 @@
 //! "Open this run as a history" shows users the verdicts of two linearizability checkers, so they must agree.
 
 use faultline_lab_kit::sections::history_link::history_query;
-use faultline_model::checks::{Finding, Property, check_with_awaited};
-use faultline_model::consistency::{FULL_BUDGET, History, Model, assess};
-use faultline_model::prng::Fnv1a;
+use faultline_model::analysis::checks::{Finding, Property, check_with_awaited};
+use faultline_model::analysis::consistency::{FULL_BUDGET, History, Model, assess};
 use faultline_model::protocols::leaderless::Leaderless;
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
-use faultline_model::world::{Setup, run};
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::world::{Setup, run};
+use faultline_model::units::prng::Fnv1a;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::QueryParams;
 
 #[test]

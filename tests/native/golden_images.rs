@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use faultline::labs::DESCRIPTORS;
 use faultline_lab_kit::descriptor::{LabDescriptor, StaticViewProps};
-use faultline_model::prng::{self, Fnv1a};
+use faultline_model::units::prng::{self, Fnv1a};
 use faultline_platform::{content, query};
 use faultline_ui::ssr::render;
 use faultline_ui::viewport::Viewport;

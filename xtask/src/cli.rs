@@ -50,7 +50,7 @@ xflags::xflags! {
             /// rest        full without basic
             /// lint        Formatting, clippy (native and wasm32), and lint and types for JavaScript and Python
             /// js          JavaScript lint, types and unit tests
-            /// native      Native tests of the whole workspace
+            /// native      Native tests of the workspace, without the release tools
             /// smoke       Browser smoke tests on a development build
             /// docs        Check that rustdoc reports no warnings
             /// prometheus  Test the exported alert rules with promtool

@@ -11,7 +11,7 @@ use faultline_jobs::placement_job::PlacementTask;
 use faultline_jobs::tasks::{LinearizabilityTask, RaftRuns, SearchTask};
 use faultline_jobs::{Task, TaskKind};
 use faultline_model::job::Job;
-use faultline_model::placement::rebalance;
+use faultline_model::partitioning::placement::rebalance;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;

@@ -6,18 +6,18 @@ use std::rc::{Rc, Weak};
 use faultline_jobs::message::STOP;
 use faultline_jobs::pool::{Batch, JobStatus, Pool, WorkerPort};
 use faultline_jobs::tasks::Searchable;
-use faultline_model::checks::Property;
-use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchSpec};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::{DeepSearch, Scope, Search, SearchSpec};
 use faultline_model::job;
-use faultline_model::placement::access::Access;
-use faultline_model::placement::dataset::{DataKind, Dataset};
-use faultline_model::placement::rebalance::{Change, Scheme};
-use faultline_model::placement::salt::{SaltPosition, Salting};
+use faultline_model::partitioning::placement::access::Access;
+use faultline_model::partitioning::placement::dataset::{DataKind, Dataset};
+use faultline_model::partitioning::placement::rebalance::{Change, Scheme};
+use faultline_model::partitioning::placement::salt::{SaltPosition, Salting};
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::raft::trials::Trials;
 use faultline_model::protocols::raft::{SafetyRule, SafetyRules};
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 
 use super::*;
 
@@ -191,7 +191,8 @@ fn placement_and_rebalancing_match_the_main_thread() {
 
 #[test]
 fn a_long_history_gets_the_same_verdict_in_a_worker() {
-    let task = || LinearizabilityTask(faultline_model::consistency::generate::long_history(1, 500, true).into());
+    let task =
+        || LinearizabilityTask(faultline_model::analysis::consistency::generate::long_history(1, 500, true).into());
     let assessment = run_locally(task());
     assert!(assessment.conflict().is_some());
     assert_eq!(Browser::new(2).run(&[task()]), [assessment]);

@@ -8,15 +8,15 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_model::job::Job;
-use faultline_model::placement::access::{Access, Traffic, TrafficJob, partition_key, traffic};
-use faultline_model::placement::dataset::{DataKind, Dataset, GenerationJob, generate, poster};
-use faultline_model::placement::fan_out::{FanOut, FanOutJob, Request, measure};
-use faultline_model::placement::key_import::ImportedKeys;
-use faultline_model::placement::keys::Keys;
-use faultline_model::placement::load::{Bytes, Data, LoadJob, ShardLoads, loads};
-use faultline_model::placement::salt::{HotName, SaltJob, Salting, salt};
-use faultline_model::placement::strategy::{Partitioner, partitioner};
-use faultline_model::placement::timestamps::DAY_S;
+use faultline_model::partitioning::placement::access::{Access, Traffic, TrafficJob, partition_key, traffic};
+use faultline_model::partitioning::placement::dataset::{DataKind, Dataset, GenerationJob, generate, poster};
+use faultline_model::partitioning::placement::fan_out::{FanOut, FanOutJob, Request, measure};
+use faultline_model::partitioning::placement::key_import::ImportedKeys;
+use faultline_model::partitioning::placement::keys::Keys;
+use faultline_model::partitioning::placement::load::{Bytes, Data, LoadJob, ShardLoads, loads};
+use faultline_model::partitioning::placement::salt::{HotName, SaltJob, Salting, salt};
+use faultline_model::partitioning::placement::strategy::{Partitioner, partitioner};
+use faultline_model::partitioning::placement::timestamps::DAY_S;
 use serde::{Deserialize, Serialize};
 
 use crate::{Task, TaskKind};

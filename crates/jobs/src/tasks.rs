@@ -7,20 +7,20 @@ use std::fmt::Debug;
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_model::checks::Property;
-use faultline_model::consistency::{Assessment, History, LongCheck};
-use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchResult, SearchSpec};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::consistency::{Assessment, History, LongCheck};
+use faultline_model::analysis::counterexample::{DeepSearch, Scope, Search, SearchResult, SearchSpec};
 use faultline_model::job::Job;
-use faultline_model::placement::rebalance::{self, Plan, PlanError, RebalanceOutcome};
-use faultline_model::protocol::Protocol;
+use faultline_model::partitioning::placement::rebalance::{self, Plan, PlanError, RebalanceOutcome};
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials};
 use faultline_model::protocols::single_leader::SingleLeader;
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::Html;
 
 /// A finished run as frames and captions. It is computed once, unlike a static view, which simulates for each frame.

@@ -4,11 +4,11 @@ use std::fmt::Debug;
 
 use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::checks::Property;
-use faultline_model::counterexample::{Scope, Search, SearchSpec, length};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::{Scope, Search, SearchSpec, length};
 use faultline_model::job;
-use faultline_model::protocol::Protocol;
-use faultline_model::scenario::write_steps;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::scenario::write_steps;
 use faultline_platform::content::plain;
 use faultline_platform::query::encode_query;
 

@@ -7,7 +7,7 @@ use faultline_lab_kit::live::counters::GoalContext;
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Move, PageState, scene};
 use faultline_lab_kit::sim::live_params::phases;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer, Exercise, Requirement};
 use faultline_platform::{embed, query};
 use faultline_viz::cluster::actions::UserActionKind;

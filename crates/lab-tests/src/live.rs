@@ -7,8 +7,8 @@ use faultline_lab_kit::cluster_page::restart::{NewSetting, actions_on_run, resta
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Action, PageState};
 use faultline_lab_kit::sim::live_params::{config_at, phases};
-use faultline_model::scenario::{Action as Fault, Links};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action as Fault, Links};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind, is_partitioned};
 use faultline_viz::cluster::canvas::Press;
 use faultline_viz::cluster::hit_targets::hit_targets;

@@ -3,8 +3,8 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{Action, KEYS, Mode, Move, PageState, Phase, scene};
-use faultline_model::prng;
-use faultline_model::tick::Tick;
+use faultline_model::units::prng;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Exercise};
 use faultline_viz::cluster::actions::UserActionKind;
 use rand::seq::IndexedRandom;

@@ -5,7 +5,7 @@ use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer};
 use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, NEVER};
 use yew::prelude::*;

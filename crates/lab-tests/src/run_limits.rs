@@ -4,8 +4,8 @@ use faultline_lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::PageState;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::scenario::{AT_MAX, Action, STEPS_MAX};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{AT_MAX, Action, STEPS_MAX};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 use faultline_viz::cluster::actions::UserActionKind;
 

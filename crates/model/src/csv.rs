@@ -4,7 +4,7 @@
 //! Smith,120          "Smith, John",120          "the ""great""",7
 //! ```
 //!
-//! Every table import uses it: key lists ([`placement::key_import`](crate::placement::key_import)) and the app's decks,
+//! Every table import uses it: key lists ([`placement::key_import`](crate::partitioning::placement::key_import)) and the app's decks,
 //! backups and histories.
 //!
 //! The library accepts any input, and takes everything after an unclosed quote for one cell. Reading single cells shows

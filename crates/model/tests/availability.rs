@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 
 use biodivine_lib_bdd::{Bdd, BddPointer, BddVariable, BddVariableSet, BddVariableSetBuilder};
-use faultline_model::block_diagram::{Block, Diagram, Spec};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::availability::{CommonCause, evaluate};
-use faultline_model::maths::mtbf::{at_repair_time, outages_per_year, reliability, same_availability};
-use faultline_model::maths::probability::{Probability, format_percent};
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::availability::{CommonCause, evaluate};
+use faultline_model::reliability::block_diagram::{Block, Diagram, Spec};
+use faultline_model::reliability::mtbf::{at_repair_time, outages_per_year, reliability, same_availability};
+use faultline_model::statistics::probability::{Probability, format_percent};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::{Period, Tick};
 use proptest::prelude::*;
 
 use crate::common::{self, name};

@@ -7,15 +7,15 @@
 
 use std::cell::Cell;
 
-use faultline_model::checks::linearizable::{Search, search};
-use faultline_model::checks::{Explanation, Finding, Property, Reason, Verdict, ViolationKind, WriteOrder};
-use faultline_model::checks::{
-    acked_write_lost, converged, linearizable, monotonic_reads, read_your_writes, stale_read,
+use faultline_model::analysis::checks::linearizable::{Search, search};
+use faultline_model::analysis::checks::{
+    Explanation, Finding, Property, Reason, Verdict, ViolationKind, WriteOrder, acked_write_lost, converged,
+    linearizable, monotonic_reads, read_your_writes, stale_read,
 };
-use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
-use faultline_model::ids::{OpId, ShortStr};
-use faultline_model::protocol::StoredValue;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::units::ids::{OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};

@@ -1,11 +1,13 @@
 //! Checks the golden fingerprints of `fingerprints.rs` natively. The app's browser tests check the same
 //! tables.
 
-use faultline_model::block_diagram::{COMPONENTS_MAX, Diagram};
 use faultline_model::compat::{CHANGES, VERSION};
+use faultline_model::reliability::block_diagram::{COMPONENTS_MAX, Diagram};
 
-use crate::fingerprints::{EVALUATIONS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, placed_fingerprint};
-use crate::fingerprints::{down_bits, fingerprint, over_time_fingerprint, plan_fingerprint, run_fingerprint};
+use crate::fingerprints::{
+    EVALUATIONS, LARGE, OVER_TIME, PLACED, PLANS, RUNS, SCENARIOS, down_bits, fingerprint, over_time_fingerprint,
+    placed_fingerprint, plan_fingerprint, run_fingerprint,
+};
 
 #[test]
 fn every_version_after_the_first_has_a_change_note() {
@@ -72,7 +74,9 @@ fn the_large_diagram_is_at_the_component_limit() {
     let diagram: Diagram = LARGE.parse().expect("a diagram");
     let structure = diagram.structure();
     assert_eq!(structure.instances.len() as u64, COMPONENTS_MAX);
-    let n_mentions =
-        structure.ops.iter().filter(|op| matches!(op, faultline_model::block_diagram::structure::Op::Instance(_)));
+    let n_mentions = structure
+        .ops
+        .iter()
+        .filter(|op| matches!(op, faultline_model::reliability::block_diagram::structure::Op::Instance(_)));
     assert!(n_mentions.count() > structure.instances.len(), "some instances are shared");
 }

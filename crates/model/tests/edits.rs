@@ -1,7 +1,7 @@
 //! Tests of block diagram edits: their result, the selection afterwards, their error messages, and that the tree stays
 //! in normal form.
 
-use faultline_model::block_diagram::{Block, BlockKind, BlockPath, ComponentRef, Diagram, Edit, Toward};
+use faultline_model::reliability::block_diagram::{Block, BlockKind, BlockPath, ComponentRef, Diagram, Edit, Toward};
 use proptest::prelude::*;
 
 use crate::common::{self, name};

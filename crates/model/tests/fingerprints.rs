@@ -6,32 +6,32 @@
 
 use std::rc::Rc;
 
-use faultline_model::block_diagram::Diagram;
 use faultline_model::job;
-use faultline_model::maths::availability::{CommonCause, evaluate};
-use faultline_model::maths::latency::Latency;
-use faultline_model::maths::outages::{Settings, simulate};
-use faultline_model::maths::placement::SamplingJob;
-use faultline_model::network::{NetworkSetup, Sites};
-use faultline_model::placement::access::{Access, traffic};
-use faultline_model::placement::dataset::{DataKind, Dataset, generate};
-use faultline_model::placement::fan_out::{Request, measure};
-use faultline_model::placement::load::{Bytes, Data, loads};
-use faultline_model::placement::overload::{self, Incident, OperatorAction, Overload, RebalancingMode};
-use faultline_model::placement::ring::equal_nodes;
-use faultline_model::placement::routing::{self, OnWrongNode, Route, Routing};
-use faultline_model::placement::salt::{SaltPosition, Salting, salt};
-use faultline_model::placement::strategy::partitioner;
-use faultline_model::placement::{self, rebalance};
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::partitioning::placement::access::{Access, traffic};
+use faultline_model::partitioning::placement::dataset::{DataKind, Dataset, generate};
+use faultline_model::partitioning::placement::fan_out::{Request, measure};
+use faultline_model::partitioning::placement::formulas::SamplingJob;
+use faultline_model::partitioning::placement::load::{Bytes, Data, loads};
+use faultline_model::partitioning::placement::overload::{self, Incident, OperatorAction, Overload, RebalancingMode};
+use faultline_model::partitioning::placement::ring::equal_nodes;
+use faultline_model::partitioning::placement::routing::{self, OnWrongNode, Route, Routing};
+use faultline_model::partitioning::placement::salt::{SaltPosition, Salting, salt};
+use faultline_model::partitioning::placement::strategy::partitioner;
+use faultline_model::partitioning::placement::{self, rebalance};
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
 use faultline_model::protocols::multi_leader::{MultiLeader, Topology};
 use faultline_model::protocols::single_leader::{Apply, Failover, Reads, SingleLeader};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
-use faultline_model::world::{Setup, run};
+use faultline_model::reliability::availability::{CommonCause, evaluate};
+use faultline_model::reliability::block_diagram::Diagram;
+use faultline_model::reliability::outages::{Settings, simulate};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::{NetworkSetup, Sites};
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::{Setup, run};
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 
 /// Golden outage simulations: diagram, seed, and the fingerprint of its simulation with [`Settings::new`].
 pub const SCENARIOS: &[(&str, u64, &str)] = &[
@@ -58,7 +58,7 @@ pub const EVALUATIONS: &[(&str, u32, u64)] = &[
     (LARGE, 5, 0x3f660908d8305d2e),
 ];
 
-/// A diagram with [`faultline_model::block_diagram::COMPONENTS_MAX`] instances, some of them shared between branches. Used by
+/// A diagram with [`faultline_model::reliability::block_diagram::COMPONENTS_MAX`] instances, some of them shared between branches. Used by
 /// limit tests.
 pub const LARGE: &str = "dns 99.99% > (lb1 99.95% | lb2 99.95%) > 3 of 5 (web 99.5% > cache 99%) > 2 of 3 auth 99.9% > \
     (pay1 99.9% > dns | pay2 99.5% > lb1) > 2 of (q1 99.9% | q2 99.9% | q3 99.9% | q4 99.9%) > \

@@ -1,13 +1,13 @@
 //! Tests of Kafka's in-sync replicas. What a leader claims is compared with the replicas' logs themselves.
 
-use faultline_model::history::{Operation, Outcome};
-use faultline_model::protocol::Protocol;
+use faultline_model::protocols::quorum_system::members;
 use faultline_model::protocols::single_leader::{
     Failover, InSyncHistory, InSyncRules, ProducerAcks, Replica, SingleLeader,
 };
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
-use faultline_model::world::{Run, Setup, run, run_until, run_watched};
+use faultline_model::sim::history::{Operation, Outcome};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::world::{Run, Setup, run, run_until, run_watched};
+use faultline_model::units::tick::Tick;
 use proptest::prelude::*;
 use proptest::sample::select;
 

@@ -1,10 +1,10 @@
 //! Logical clocks, cuts and broadcast, against a table of cases and against their definitions.
 
 use expect_test::expect;
-use faultline_model::logical_time::{
+use faultline_model::topics::logical_time::{
     BroadcastRun, DeliveryOrder, Diagram, LAST_TICK, Relation, lamport_order, random_diagram,
 };
-use faultline_model::prng;
+use faultline_model::units::prng;
 use serde_json::{Value, json};
 
 fn diagrams(is_broadcast: bool) -> impl Iterator<Item = Diagram> {

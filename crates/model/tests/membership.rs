@@ -2,17 +2,17 @@
 //! and each detector's expected false positives.
 
 use faultline_model::job;
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::latency::Latency;
-use faultline_model::maths::membership::{Intervals, false_positive_probability};
-use faultline_model::maths::probability::Probability;
-use faultline_model::network::NetworkSetup;
+use faultline_model::protocols::membership::formulas::{Intervals, false_positive_probability};
 use faultline_model::protocols::membership::large_cluster::{CrashTrials, DetectionTimes};
 use faultline_model::protocols::membership::{Detector, Membership, MembershipViews, Message, State, Swim};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Payload, Trace};
-use faultline_model::world::{Setup, run};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::trace::{Payload, Trace};
+use faultline_model::sim::world::{Setup, run};
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 
 const SECONDS: fn(u64) -> Tick = |s| Tick(s * Tick::SECOND.0);
 

@@ -1,11 +1,11 @@
 //! Tests of multi-leader replication as clients observe it: write latency, lost writes, and cases without conflicts.
 
 use expect_test::expect;
-use faultline_model::checks::{WriteOrder, acked_write_lost, converged};
-use faultline_model::ids::OpId;
+use faultline_model::analysis::checks::{WriteOrder, acked_write_lost, converged};
 use faultline_model::protocols::multi_leader::{Loss, Note, losses};
-use faultline_model::scenario::ms;
-use faultline_model::version::CausalOrder;
+use faultline_model::protocols::version::CausalOrder;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::ids::OpId;
 use proptest::prelude::*;
 
 use crate::support::strategies::{self, StepKinds, scenarios};
@@ -49,7 +49,7 @@ fn a_write_waits_for_no_other_site() {
 fn losses_lists_the_writes_lost_to_last_write_wins() {
     let (cluster, setup) = parse(&two_sites_text("lww"));
     let AnyProtocol::MultiLeader(protocol) = cluster else { panic!("multi-leader") };
-    let trace = faultline_model::world::run(&protocol, &setup).trace;
+    let trace = faultline_model::sim::world::run(&protocol, &setup).trace;
     let name = |op: OpId| trace.operations[op.0 as usize].to_string();
     let line = |loss: &Loss| format!("{} {} is lost to {}", ms(loss.at), name(loss.lost), name(loss.winner));
     let lines: Vec<String> = losses(&trace).iter().map(line).collect();
@@ -84,7 +84,7 @@ proptest! {
         scenario in scenarios(strategies::multi_leader(), strategies::network(), StepKinds::Any),
     ) {
         let (AnyProtocol::MultiLeader(protocol), setup) = parse(&scenario.text()) else { panic!("multi-leader") };
-        for note in &faultline_model::world::run(&protocol, &setup).trace.notes {
+        for note in &faultline_model::sim::world::run(&protocol, &setup).trace.notes {
             let Note::Compares { new, held, .. } = note else { continue };
             let expect = match (new.replaces(held), held.replaces(new)) {
                 (true, false) => CausalOrder::After,

@@ -2,7 +2,7 @@
 //! panics.
 
 use expect_test::{Expect, expect};
-use faultline_model::block_diagram::{Diagram, Spec};
+use faultline_model::reliability::block_diagram::{Diagram, Spec};
 use proptest::prelude::*;
 
 use crate::common;

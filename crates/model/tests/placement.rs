@@ -3,16 +3,18 @@
 use std::rc::Rc;
 
 use faultline_model::job::{Job, run};
-use faultline_model::maths::load_skew::cv_ppm;
-use faultline_model::maths::placement::hash_cv;
-use faultline_model::placement::access::{Access, READS_A_DAY, Traffic, WRITES_A_DAY, partition_key, traffic};
-use faultline_model::placement::dataset::{DataKind, Dataset, generate};
-use faultline_model::placement::fan_out::{Request, measure};
-use faultline_model::placement::key_import::{ImportedKeys, Reader};
-use faultline_model::placement::keys::Keys;
-use faultline_model::placement::load::{Bytes, Data, Load, loads, skew};
-use faultline_model::placement::salt::{SaltPosition, Salting, salt};
-use faultline_model::placement::strategy::{Nodes, Strategy as Sharding, partitioner};
+use faultline_model::partitioning::load_skew::cv_ppm;
+use faultline_model::partitioning::placement::access::{
+    Access, READS_A_DAY, Traffic, WRITES_A_DAY, partition_key, traffic,
+};
+use faultline_model::partitioning::placement::dataset::{DataKind, Dataset, generate};
+use faultline_model::partitioning::placement::fan_out::{Request, measure};
+use faultline_model::partitioning::placement::formulas::hash_cv;
+use faultline_model::partitioning::placement::key_import::{ImportedKeys, Reader};
+use faultline_model::partitioning::placement::keys::Keys;
+use faultline_model::partitioning::placement::load::{Bytes, Data, Load, loads, skew};
+use faultline_model::partitioning::placement::salt::{SaltPosition, Salting, salt};
+use faultline_model::partitioning::placement::strategy::{Nodes, Strategy as Sharding, partitioner};
 use proptest::prelude::*;
 
 /// Imports a text fed in chunks whose sizes cycle through `sizes`.

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::checks::{WriteOrder, acked_write_lost, linearizable};
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::leadership::leadership_intervals;
+use faultline_model::analysis::checks::{WriteOrder, acked_write_lost, linearizable};
+use faultline_model::analysis::leadership::leadership_intervals;
 use faultline_model::protocols::raft::trials::has_lost;
 use faultline_model::protocols::raft::{Raft, Replica};
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
-use faultline_model::world;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::scenario::Action;
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
+use faultline_model::sim::world;
+use faultline_model::units::ids::{Endpoint, MessageId};
+use faultline_model::units::tick::Tick;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -369,8 +369,9 @@ fn a_one_way_partition_drops_only_that_direction() {
     let recording = run(&scenario).recording;
     let (r0, others) = (Endpoint::Replica(0), [Endpoint::Replica(1), Endpoint::Replica(2)]);
     let statuses = |from: &[Endpoint], to: &[Endpoint]| -> Vec<DeliveryStatus> {
-        let is_on =
-            |record: &&faultline_model::trace::MessageRecord| from.contains(&record.from) && to.contains(&record.to);
+        let is_on = |record: &&faultline_model::sim::trace::MessageRecord| {
+            from.contains(&record.from) && to.contains(&record.to)
+        };
         recording.messages().iter().filter(is_on).map(|record| record.status).collect()
     };
     assert_eq!(

@@ -1,17 +1,17 @@
 //! Tests of Raft: safety under every message ordering, data loss without each safety rule and its frequency, and
 //! election times.
 
-use faultline_model::explore::{Faults, Scope, State, explore};
+use faultline_model::analysis::explore::{Faults, Scope, State, explore};
+use faultline_model::analysis::leadership::leadership_intervals;
 use faultline_model::job;
-use faultline_model::leadership::leadership_intervals;
-use faultline_model::maths::confidence::Proportion;
-use faultline_model::maths::latency::Latency;
-use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::raft::trials::{Trials, has_lost, steps};
 use faultline_model::protocols::raft::{Raft, Role, SafetyRule, SafetyRules};
-use faultline_model::scenario::{Action, ClientRequest, Step, parse_steps};
-use faultline_model::tick::Tick;
-use faultline_model::world::{Run, Setup, run};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::scenario::{Action, ClientRequest, Step, parse_steps};
+use faultline_model::sim::world::{Run, Setup, run};
+use faultline_model::statistics::confidence::Proportion;
+use faultline_model::units::tick::Tick;
 
 /// Returns a setup with a latency of 1 to 10 ms, which all tests here use.
 fn setup(seed: u64, n: u8, text: &str) -> Setup {
@@ -142,8 +142,8 @@ fn random_faults_almost_never_reproduce_figure_8() {
 
 #[test]
 fn has_lost_agrees_with_the_durability_check() {
-    use faultline_model::checks::{WriteOrder, acked_write_lost};
-    use faultline_model::protocol::Protocol;
+    use faultline_model::analysis::checks::{WriteOrder, acked_write_lost};
+    use faultline_model::sim::protocol::Protocol;
     for rule in SafetyRule::ALL {
         let protocol = Raft { rules: SafetyRules::without(rule), ..Raft::new(3) };
         for seed in 0..40 {

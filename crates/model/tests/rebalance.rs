@@ -2,10 +2,10 @@
 
 use expect_test::{Expect, expect};
 use faultline_model::job::{self, Job};
-use faultline_model::placement::rebalance::{
+use faultline_model::partitioning::placement::rebalance::{
     Change, Flow, MigrationSource, RebalanceOutcome, SCHEMES, Scheme, Setup, Stage, compare, parse_changes, plan,
 };
-use faultline_model::placement::ring::{Node, equal_nodes};
+use faultline_model::partitioning::placement::ring::{Node, equal_nodes};
 use proptest::prelude::*;
 
 fn setup(scheme: &str, changes: &str) -> Setup {
@@ -323,7 +323,7 @@ proptest! {
 
     #[test]
     fn changes_round_trip(setup in any_setup()) {
-        let text = faultline_model::placement::rebalance::write_changes(&setup.changes);
+        let text = faultline_model::partitioning::placement::rebalance::write_changes(&setup.changes);
         prop_assert_eq!(parse_changes(&text), Ok(setup.changes));
     }
 }

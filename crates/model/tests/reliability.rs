@@ -1,15 +1,15 @@
 //! Tests of missions, standby, bridges, minimal sets and derivations: against enumeration, closed forms and simulation.
 
-use faultline_model::block_diagram::{BlockPath, ComponentRef, Diagram, Edit, Rating, Spec};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::{CommonCause, evaluate, requirement};
-use faultline_model::maths::derivation::{SPLITS_MAX, derive};
-use faultline_model::maths::mission::{Life, Mission, hours};
-use faultline_model::maths::mtbf::{Fleet, needed_mttf, needed_mttr};
-use faultline_model::maths::outages::{Settings, simulate};
-use faultline_model::maths::probability::Probability;
-use faultline_model::prng::{self, SimRng};
-use faultline_model::tick::Tick;
+use faultline_model::reliability::availability::{CommonCause, evaluate, requirement};
+use faultline_model::reliability::block_diagram::{BlockPath, ComponentRef, Diagram, Edit, Rating, Spec};
+use faultline_model::reliability::derivation::{SPLITS_MAX, derive};
+use faultline_model::reliability::mission::{Life, Mission, hours};
+use faultline_model::reliability::mtbf::{Fleet, needed_mttf, needed_mttr};
+use faultline_model::reliability::outages::{Settings, simulate};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::prng::{self, SimRng};
+use faultline_model::units::tick::Tick;
 
 use crate::common::{self, name};
 

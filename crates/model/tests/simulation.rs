@@ -2,12 +2,12 @@
 //! components' RNG streams.
 
 use expect_test::{Expect, expect};
-use faultline_model::block_diagram::Diagram;
-use faultline_model::maths::availability::{CommonCause, evaluate};
-use faultline_model::maths::confidence::Interval;
-use faultline_model::maths::outages::{BARS_MAX, OutageTimeline, Settings, Simulation, YEARS_MAX, simulate};
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::availability::{CommonCause, evaluate};
+use faultline_model::reliability::block_diagram::Diagram;
+use faultline_model::reliability::outages::{BARS_MAX, OutageTimeline, Settings, Simulation, YEARS_MAX, simulate};
+use faultline_model::statistics::confidence::Interval;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use proptest::prelude::*;
 
 use crate::common;

@@ -1,14 +1,14 @@
 //! Tests of single-leader replication: the guarantees that each setting provides under any faults, and their violation
 //! without it.
 
-use faultline_model::checks::{Verdict, WriteOrder, consistent_prefix, monotonic_reads, read_your_writes};
-use faultline_model::explore::{Explored, Faults, Scope, State, explore};
-use faultline_model::history::Operation;
-use faultline_model::protocol::Protocol;
+use faultline_model::analysis::checks::{Verdict, WriteOrder, consistent_prefix, monotonic_reads, read_your_writes};
+use faultline_model::analysis::explore::{Explored, Faults, Scope, State, explore};
 use faultline_model::protocols::single_leader::{Entry, Failover, Reads, Replica, SingleLeader};
-use faultline_model::scenario::{Action, ClientRequest, Step};
-use faultline_model::tick::Tick;
-use faultline_model::world::{Run, run};
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::scenario::{Action, ClientRequest, Step};
+use faultline_model::sim::world::{Run, run};
+use faultline_model::units::tick::Tick;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -103,7 +103,7 @@ fn assert_holds(scenario: &TestScenario, check: fn(&WriteOrder<'_>) -> Verdict) 
     assert!(verdict.holds(), "{}\n{}\n{verdict:?}", scenario.text(), event_log(&trace));
 }
 
-fn event_log(recording: &dyn faultline_model::trace::Recording) -> String {
+fn event_log(recording: &dyn faultline_model::sim::trace::Recording) -> String {
     recording.story()
 }
 

@@ -3,15 +3,15 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use faultline_model::checks::{WriteOrder, acked_write_lost};
-use faultline_model::explore::{Explorable, Faults, Scope, State, explore};
-use faultline_model::history::Operation;
-use faultline_model::protocol::Protocol;
+use faultline_model::analysis::checks::{WriteOrder, acked_write_lost};
+use faultline_model::analysis::explore::{Explorable, Faults, Scope, State, explore};
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Leaderless, Repair};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
-use faultline_model::scenario::{Action, ClientRequest, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::scenario::{Action, ClientRequest, Step};
+use faultline_model::units::tick::Tick;
 
 use crate::support::linearizability_oracle::is_linearizable;
 

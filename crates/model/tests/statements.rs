@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use expect_test::{Expect, expect};
-use faultline_model::replication_log::{
+use faultline_model::topics::replication_log::{
     Applied, LINES_MAX, LogKind, ReplayOutcome, Replication, Row, STORAGE_VERSION, Script, Setting, Substitutes, Table,
     parse_script, replicate, time_of_day,
 };

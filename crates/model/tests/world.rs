@@ -1,10 +1,12 @@
 //! Tests of client routing, sites and leadership intervals.
 
 use expect_test::{Expect, expect};
-use faultline_model::leadership::{LeadershipInterval, leadership_intervals, without_able_leader, without_leader};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::analysis::leadership::{
+    LeadershipInterval, leadership_intervals, without_able_leader, without_leader,
+};
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 
 use crate::support::{RunMode, parse};
 
@@ -16,7 +18,7 @@ fn recording_of(text: &str) -> Box<dyn Recording> {
 /// Asserts each operation's invocation and response times and its coordinator.
 fn assert_routing(text: &str, expect: Expect) {
     let recording = recording_of(text);
-    let line = |operation: &faultline_model::history::Operation| {
+    let line = |operation: &faultline_model::sim::history::Operation| {
         let returned = operation.returned.map(ms).unwrap_or_default();
         format!("{}–{returned} {operation}: r{}\n", ms(operation.invoked), operation.replica)
     };

@@ -1,6 +1,6 @@
 //! The number formats of a working: probabilities as decimal fractions, significant digits, and times in hours.
 
-use faultline_model::maths::probability::Probability;
+use faultline_model::statistics::probability::Probability;
 
 use crate::format::{self, fixed};
 

@@ -5,8 +5,8 @@
 
 use std::fmt::Display;
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 
 /// Formats a number from 0 to about 10¹⁵ with up to 6 decimals.
 pub fn fixed(number: f64, decimals: u32) -> String {

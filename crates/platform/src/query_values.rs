@@ -1,9 +1,9 @@
 //! Parsers for the values in query strings and form fields, with user-facing error messages.
 
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::latency::Latency;
-use faultline_model::scenario::{BadStep, Step, parse_steps, write_steps};
-use faultline_model::tick::{Tick, parse_duration};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::scenario::{BadStep, Step, parse_steps, write_steps};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::{Tick, parse_duration};
 
 use crate::query::{QueryParams, truncate};
 
@@ -231,11 +231,11 @@ pub fn millionths(percent: Decimal) -> u32 {
 
 /// Returns the number of clients that the steps refer to, but at least `at_least`.
 pub fn n_clients(steps: &[Step], at_least: u8) -> u8 {
-    use faultline_model::ids::{CLIENTS_MAX, Endpoint};
-    use faultline_model::scenario::{Action, HoldTarget, Links};
+    use faultline_model::sim::scenario::{Action, HoldTarget, Links};
+    use faultline_model::units::ids::{CLIENTS_MAX, Endpoint};
     let clients_in = |links: &Links| {
         let mut count = 0;
-        faultline_model::network::for_each_link(links, &mut |from, to| {
+        faultline_model::sim::network::for_each_link(links, &mut |from, to| {
             for end in [from, to] {
                 if let Endpoint::Client(client) = end {
                     count = count.max(client + 1);

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use expect_test::expect;
 use faultline_model::job;
-use faultline_model::scenario::parse_steps;
-use faultline_model::trace::Recording;
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::trace::Recording;
 use faultline_quickjs::QuickJs;
 use faultline_script::challenges::{CHALLENGES, Challenge, Scenario, by_name};
 use faultline_script::javascript::JsCluster;

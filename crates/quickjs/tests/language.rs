@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use expect_test::expect;
-use faultline_model::scenario::parse_steps;
+use faultline_model::sim::scenario::parse_steps;
 use faultline_quickjs::{QuickJs, with_watchdog};
 use faultline_script::challenges::{Challenge, CheckedRun, Failure, Scenario, by_name};
 use faultline_script::javascript::JsCluster;

@@ -1,10 +1,10 @@
 //! Generates random scenarios for a challenge.
 
-use faultline_model::history::{Command, Value};
-use faultline_model::ids::{Endpoint, MessageId, ShortStr};
-use faultline_model::prng::{SimRng, stream, uniform_53};
-use faultline_model::scenario::{Action, ClientRequest, HoldTarget, Links, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::sim::scenario::{Action, ClientRequest, HoldTarget, Links, Step};
+use faultline_model::units::ids::{Endpoint, MessageId, ShortStr};
+use faultline_model::units::prng::{SimRng, stream, uniform_53};
+use faultline_model::units::tick::Tick;
 
 use crate::challenges::{Challenge, FinalReads, N_CLIENTS, Writers};
 

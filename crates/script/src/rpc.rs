@@ -7,7 +7,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_model::job::Job;
-use faultline_model::scenario::{Step, parse_steps, write_steps};
+use faultline_model::sim::scenario::{Step, parse_steps, write_steps};
 
 use crate::challenges::{Challenge, Failure, GUARANTEES, Scenario, by_name};
 use crate::error::ScriptError;

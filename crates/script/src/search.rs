@@ -4,10 +4,10 @@
 //! handler calls is spent, so a chatty program gets fewer of them rather than a longer search. The budget involves no
 //! clock, so the verdict is the same on every machine.
 
-use faultline_model::ids::{Endpoint, MessageId};
 use faultline_model::job::Job;
-use faultline_model::scenario::{Action, Step, parse_steps};
-use faultline_model::world::run_until;
+use faultline_model::sim::scenario::{Action, Step, parse_steps};
+use faultline_model::sim::world::run_until;
+use faultline_model::units::ids::{Endpoint, MessageId};
 
 use crate::challenges::{Challenge, Checkable, CheckedRun, Failure, Scenario};
 use crate::random_runs;

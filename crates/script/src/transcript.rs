@@ -7,13 +7,13 @@
 use std::fmt::Write;
 use std::str::FromStr;
 
-use faultline_model::history::Operation;
-use faultline_model::ids::{MessageId, OpId};
-use faultline_model::run_file::RecordedRun;
-use faultline_model::scenario::Step;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, MessageRecord, Recording};
-use faultline_model::world::{Setup, Simulator};
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::run_file::RecordedRun;
+use faultline_model::sim::scenario::Step;
+use faultline_model::sim::trace::{Event, MessageRecord, Recording};
+use faultline_model::sim::world::{Setup, Simulator};
+use faultline_model::units::ids::{MessageId, OpId};
+use faultline_model::units::tick::Tick;
 
 use crate::challenges::{Challenge, Checkable, Failure, N_CLIENTS, Scenario};
 

@@ -1,6 +1,6 @@
 //! A card that the page can mark, as it is asked in a round or an exam: its options, the student's response and its grade.
 
-use faultline_model::prng;
+use faultline_model::units::prng;
 use faultline_platform::content::{Card, CardKind, Distractor, Evidence, Inline, Topic, plain, topic_of_card};
 use rand::seq::SliceRandom;
 

@@ -1,6 +1,6 @@
 //! Deterministic shuffling of a card's choices and steps, for stories, exports and worksheets.
 
-use faultline_model::prng;
+use faultline_model::units::prng;
 use faultline_platform::content::Card;
 use rand::seq::SliceRandom;
 

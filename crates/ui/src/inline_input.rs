@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::decimal::Decimal;
-use faultline_model::tick::parse_duration;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::parse_duration;
 use faultline_platform::format::format_thousands;
 use faultline_platform::number::Quantity;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! Sentences for trace events: `Ana’s write of x=3 was acknowledged`, `A asks B to store x=3`.
 
-use faultline_model::history::{Command, Operation, Outcome};
-use faultline_model::ids::{Endpoint, MessageId, OpId};
-use faultline_model::scenario::{Action, HoldTarget, Links, ms};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, Recording};
+use faultline_model::sim::history::{Command, Operation, Outcome};
+use faultline_model::sim::scenario::{Action, HoldTarget, Links, ms};
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, Recording};
+use faultline_model::units::ids::{Endpoint, MessageId, OpId};
+use faultline_model::units::tick::Tick;
 
 use super::names::Names;
 use super::narrated::{Narrated, is_timed_out_read};

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_ui::memo::{Deferred, Identity, Memo, MemoKey};
 use web_sys::HtmlElement;

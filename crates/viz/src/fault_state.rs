@@ -2,12 +2,12 @@
 //!
 //! It is derived from the run's steps, and no protocol can change it. Leadership is as reported by the replicas.
 
-use faultline_model::ids::{Endpoint, MessageId, OpId};
-use faultline_model::leadership::{LeadershipInterval, leadership_intervals};
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, HoldTarget, Links, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{EventKind, Recording};
+use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals};
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{Action, HoldTarget, Links, Step};
+use faultline_model::sim::trace::{EventKind, Recording};
+use faultline_model::units::ids::{Endpoint, MessageId, OpId};
+use faultline_model::units::tick::Tick;
 
 use crate::playback::trace_index::TraceIndex;
 
@@ -268,7 +268,7 @@ mod tests {
         let is_held = |steps: &str| {
             let index = TestTrace::new(3, 1, steps);
             let index = index
-                .message("r0 > r1", "Store", (0, 9), faultline_model::trace::DeliveryStatus::InFlight, None)
+                .message("r0 > r1", "Store", (0, 9), faultline_model::sim::trace::DeliveryStatus::InFlight, None)
                 .index();
             ClusterState::from_index(&index, ms(9)).is_message_held(MessageId(0))
         };

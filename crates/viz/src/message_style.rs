@@ -1,6 +1,6 @@
 //! Message styles: the colour of each message type in a space-time diagram, and whether it is a reply.
 
-use faultline_model::ids::{Endpoint, MessageId};
+use faultline_model::units::ids::{Endpoint, MessageId};
 use yew::prelude::*;
 
 use super::playback::trace_index::TraceIndex;

@@ -1,8 +1,8 @@
 //! The names by which the page calls a run's servers and clients.
 
-use faultline_model::ids::Endpoint;
-use faultline_model::placement::ring::node_label;
-use faultline_model::trace::Recording;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::Endpoint;
 
 use super::narrated::Narrated;
 

@@ -5,11 +5,11 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use faultline_model::history::{Operation, Outcome};
-use faultline_model::ids::{Endpoint, MessageId, OpId};
-use faultline_model::scenario::Step;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, MessageRecord, Recording};
+use faultline_model::sim::history::{Operation, Outcome};
+use faultline_model::sim::scenario::Step;
+use faultline_model::sim::trace::{Event, MessageRecord, Recording};
+use faultline_model::units::ids::{Endpoint, MessageId, OpId};
+use faultline_model::units::tick::Tick;
 
 use super::cluster::view_model::MessageGlyph;
 use super::names::Names;

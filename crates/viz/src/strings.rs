@@ -1,10 +1,10 @@
 //! UI strings of the shared visualisations: labels, and protocol-independent descriptions of a run.
 
-use faultline_model::history::{Operation, Outcome};
-use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::scenario::{BadStep, ms};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Recording};
+use faultline_model::sim::history::{Operation, Outcome};
+use faultline_model::sim::scenario::{BadStep, ms};
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Recording};
+use faultline_model::units::ids::{Endpoint, MessageId};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 
 use super::captions::event_caption;
@@ -429,7 +429,7 @@ pub fn qualified(label: &str, system: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::trace::DeliveryStatus;
+    use faultline_model::sim::trace::DeliveryStatus;
 
     use super::*;
     use crate::test_trace::{TestTrace, ms};

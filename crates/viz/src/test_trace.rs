@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
-use faultline_model::ids::{Endpoint, MessageId, OpId, ShortStr};
-use faultline_model::scenario::{Step, parse_steps};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::sim::scenario::{Step, parse_steps};
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
+use faultline_model::units::ids::{Endpoint, MessageId, OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 
 use super::playback::trace_index::TraceIndex;
 

@@ -1,6 +1,6 @@
 //! Verdict lists: each checked property, whether it holds, and a button that seeks to its violation.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::{dynamic_text, panel};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Caption of the alerting lab: whether the on-call engineer is paged, and why.
 
 use faultline_lab_kit::sections::prometheus_rules::long_window;
-use faultline_model::alerting::{AlertOutcome, RULES, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{AlertOutcome, RULES, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{exact_percent, fixed_against, format_thousands, pluralise, rounded, short_duration};
 
 use super::run::{AlertMetrics, budget_used_permille};

@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::alerting::Settings;
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::Settings;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{millionths, parse_availability};
 
 use super::run::AlertMetrics;

@@ -1,7 +1,7 @@
 //! Table of false alerts per month by traffic volume, estimated by simulation.
 
-use faultline_model::alerting::{FalsePositiveJob, Settings};
 use faultline_model::job::Job;
+use faultline_model::topics::alerting::{FalsePositiveJob, Settings};
 use faultline_platform::jobs::{self, use_job_if};
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{hint, panel};

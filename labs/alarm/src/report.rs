@@ -1,6 +1,6 @@
 //! Plain-text report of the alerting lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::alerting::{AlertOutcome, Settings};
+use faultline_model::topics::alerting::{AlertOutcome, Settings};
 
 use super::run::AlertMetrics;
 use super::strings::{by_rule, pages_closed_form, pages_per_month, results};

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_model::alerting::{AlertJob, AlertOutcome, FalsePositiveJob, RULES, Settings, first_after};
 use faultline_model::job;
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{AlertJob, AlertOutcome, FalsePositiveJob, RULES, Settings, first_after};
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::event_list;
 use faultline_viz::playback::trace_index::TraceIndex;
 

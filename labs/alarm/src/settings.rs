@@ -9,8 +9,8 @@ use faultline_lab_kit::settings::setting::{
     SliderSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::alerting::{ClosedForm, ErrorSegment, RULES, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{ClosedForm, ErrorSegment, RULES, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, millionths, parse_duration_in, parse_integer, parse_percent};
 

@@ -5,11 +5,11 @@ use faultline_lab_kit::sections::prometheus_rules::{
     budget_spent_percent, explain_burn_rate, long_window, threshold_ppm,
 };
 use faultline_lab_kit::settings::service_inputs::DerivedMetrics;
-use faultline_model::alerting::{AlertOutcome, AlertRule, ClosedForm, RULES as ALL, Settings, first_after};
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::estimates::failures_allowed;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::topics::alerting::{AlertOutcome, AlertRule, ClosedForm, RULES as ALL, Settings, first_after};
+use faultline_model::topics::estimates::failures_allowed;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
     duration_against, exact_percent, fixed, format_thousands, from_millionths, percent_from_permille, pluralise,
     short_duration, with_percent_sign,

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::alerting::{AlertOutcome, AlertRule, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{AlertOutcome, AlertRule, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use faultline_viz::playback::Playhead;
 use faultline_viz::playback::reveal::{MARGIN, reveal, x_of};

@@ -1,8 +1,8 @@
 //! The main idea of the alerting lab: the faster the error budget burns, the sooner someone hears of it.
 
 use faultline_lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
-use faultline_model::alerting::{ClosedForm, ErrorSegment, PERIOD, RULES, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{ClosedForm, ErrorSegment, PERIOD, RULES, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{exact_percent, format_thousands, short_duration};
 use yew::prelude::*;
 

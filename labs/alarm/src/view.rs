@@ -7,7 +7,7 @@ use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::use_session;
 use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
-use faultline_model::alerting::AlertOutcome;
+use faultline_model::topics::alerting::AlertOutcome;
 use faultline_platform::content::ViewOption;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::viewport::Viewport;

@@ -1,7 +1,7 @@
 //! Pure view model of the alerting lab: the error budget and alert states at an instant, and the error-rate chart.
 
-use faultline_model::alerting::{AlertOutcome, ErrorSegment, RULES, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{AlertOutcome, ErrorSegment, RULES, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{exact_percent, pluralise, short_duration};
 use faultline_viz::avatar::Expression;
 use faultline_viz::chart::axis::log2;

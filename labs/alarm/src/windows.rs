@@ -1,8 +1,8 @@
 //! The alert rules' sliding windows at an instant: how much of the error budget each holds, and what the rule does.
 
 use faultline_lab_kit::sections::prometheus_rules::{budget_spent_percent, threshold_ppm};
-use faultline_model::alerting::{AlertOutcome, AlertRule, RULES, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{AlertOutcome, AlertRule, RULES, Settings};
+use faultline_model::units::tick::Tick;
 
 use super::run::budget_used_permille;
 use super::strings;

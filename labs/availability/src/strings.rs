@@ -1,14 +1,14 @@
 //! UI strings of the availability lab.
 
 use faultline_lab_kit::goals::ConditionText;
-use faultline_model::block_diagram::{Block, Name, Rating, Spec};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::{ComponentResult, Evaluation};
-use faultline_model::maths::confidence::Interval;
-use faultline_model::maths::mtbf::at_repair_time;
-use faultline_model::maths::outages::{OutageTimeline, Simulation};
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::availability::{ComponentResult, Evaluation};
+use faultline_model::reliability::block_diagram::{Block, Name, Rating, Spec};
+use faultline_model::reliability::mtbf::at_repair_time;
+use faultline_model::reliability::outages::{OutageTimeline, Simulation};
+use faultline_model::statistics::confidence::Interval;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::digits::{in_hours, precise_percent};
 use faultline_platform::format::{self, fixed, join_words, pluralise, significant};
 

@@ -1,11 +1,11 @@
 //! The caption of the load-balancing lab: how the chosen algorithm behaves under these settings, and its result.
 
 use faultline_lab_kit::run_pages::queue_page::untypical_run;
-use faultline_model::queueing::BalancingPolicy::{
+use faultline_model::topics::queueing::BalancingPolicy::{
     LeastConnections, LeastResponseTime, Random, RoundRobin, Sticky, TwoChoices, Weighted,
 };
-use faultline_model::queueing::{BalancingPolicy, Workload};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::{BalancingPolicy, Workload};
+use faultline_model::units::tick::Tick;
 
 use super::run::PolicyResult;
 use super::strings;

@@ -1,7 +1,7 @@
 //! Draws the servers as buttons, with what a crash does to each: its label and its failed requests.
 
 use faultline_lab_kit::editing::presses::{PressTarget, Presses};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::shapes::{SMALL, Tone, chip, text};
 use yew::prelude::*;
 

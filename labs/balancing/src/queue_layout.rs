@@ -3,8 +3,8 @@
 //! Each card is a request. Waiting requests line up towards the servers, and each server contains the request it is
 //! serving.
 
-use faultline_model::queueing::{QueueOutcome, Request, Setup};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::{QueueOutcome, Request, Setup};
+use faultline_model::units::tick::Tick;
 
 /// Maximum number of queues drawn.
 pub const QUEUES_SHOWN: u16 = 10;
@@ -215,7 +215,7 @@ impl Lane {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::queueing::run;
+    use faultline_model::topics::queueing::run;
 
     use super::*;
 

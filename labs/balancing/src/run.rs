@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::job::{self, Job};
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::queueing::{choices_response, closed_form_under, mean_response};
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::queueing::{
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::topics::queueing::formulas::{choices_response, closed_form_under, mean_response};
+use faultline_model::topics::queueing::{
     ArrivalRate, BalancingPolicy, Decision, Health, QueueOutcome, ServiceTimeDist, Setup, Simulation, Workload,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 
 use super::queue_layout::QUEUES_SHOWN;
 use super::settings::{BalancingConfig, RULES};

@@ -11,8 +11,8 @@ use faultline_lab_kit::settings::setting::{
     state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::queueing::{BalancingPolicy, Health, ServiceTimeDist, Setup, Workload};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::{BalancingPolicy, Health, ServiceTimeDist, Setup, Workload};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::QueryParams;
 use faultline_platform::query_values::{Choices, choice_name, parse_choice};
 

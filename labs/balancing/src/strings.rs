@@ -1,9 +1,9 @@
 //! UI strings of the load-balancing lab.
 
 use faultline_lab_kit::goals::ConditionText;
-use faultline_model::queueing::rate_limit::{Limiter, MINUTE_MS, admitted, most_within};
-use faultline_model::queueing::{BalancingPolicy, ServiceTimeDist};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::rate_limit::{Limiter, MINUTE_MS, admitted, most_within};
+use faultline_model::topics::queueing::{BalancingPolicy, ServiceTimeDist};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
     self, duration_against, exact_duration, fixed, format_thousands, percent_number_against,
 };

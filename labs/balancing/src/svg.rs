@@ -1,8 +1,8 @@
 //! SVG of load balancing: Ana's requests reach the load balancer, which compares its candidates and picks a queue.
 
 use faultline_lab_kit::editing::presses::Presses;
-use faultline_model::queueing::Setup;
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::fixed;
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};

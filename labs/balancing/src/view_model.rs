@@ -1,7 +1,7 @@
 //! What the picture says about the load balancer at one instant: its latest decision, and what it compared.
 
-use faultline_model::queueing::{BalancingPolicy, Decision};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::{BalancingPolicy, Decision};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format;
 
 use super::queue_layout::QUEUES_SHOWN;

@@ -2,13 +2,13 @@
 
 use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::settings::service_inputs::DerivedMetrics;
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cache_aside::Step;
-use faultline_model::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, RATE_MAX, SecondStats};
-use faultline_model::caching::hits::HitCounts;
-use faultline_model::caching::workload::{AccessPattern, N_HOT_KEYS, PERIOD, SCAN};
-use faultline_model::maths::caching::{hit_ratio, measured_hit_ratio, sample_ttl_hit_ratio, ttl_hit_ratio};
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cache_aside::Step;
+use faultline_model::topics::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, RATE_MAX, SecondStats};
+use faultline_model::topics::caching::formulas::{hit_ratio, measured_hit_ratio, sample_ttl_hit_ratio, ttl_hit_ratio};
+use faultline_model::topics::caching::hits::HitCounts;
+use faultline_model::topics::caching::workload::{AccessPattern, N_HOT_KEYS, PERIOD, SCAN};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
     self, counted, fixed_against, format_thousands, percent_number, percent_rounded_down, pluralise_large,
 };

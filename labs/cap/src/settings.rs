@@ -9,14 +9,14 @@ use faultline_lab_kit::settings::setting::{
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
 use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
-use faultline_model::ids::Endpoint;
-use faultline_model::maths::latency::Latency;
-use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
-use faultline_model::scenario::{Action, Links, parse_steps};
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::scenario::{Action, Links, parse_steps};
+use faultline_model::sim::world::Setup;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
 use super::strings;

@@ -1,7 +1,7 @@
 //! UI strings and the text report of the CAP lab.
 
 use faultline_lab_kit::sim::strings::{self, answered, duration, median, slowest};
-use faultline_model::checks::{Finding, Property};
+use faultline_model::analysis::checks::{Finding, Property};
 use faultline_model::protocols::leaderless::Conflicts;
 use faultline_platform::format::pluralise;
 
@@ -354,7 +354,7 @@ mod tests {
     use expect_test::{Expect, expect};
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_kit::sim::strings::{client_result, request};
-    use faultline_model::history::Operation;
+    use faultline_model::sim::history::Operation;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::goals::values::{challenge_start, whole};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::logical_time::{
+use faultline_model::topics::logical_time::{
     DeliveryOrder, Diagram, Event, Relation, Timestamp, is_message_name, is_process_name,
 };
 use faultline_platform::format::join_words;

@@ -1,6 +1,6 @@
 //! Draws when each process delivers a broadcast, and for how long it holds the message back.
 
-use faultline_model::logical_time::{Awaited, BroadcastRun, Delivery};
+use faultline_model::topics::logical_time::{Awaited, BroadcastRun, Delivery};
 use faultline_viz::shapes::{rect, text};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Edits of a space-time diagram. Each returns `None` if the result would be impossible or too crowded.
 
-use faultline_model::logical_time::{Diagram, Event, EventKind, LAST_TICK};
+use faultline_model::topics::logical_time::{Diagram, Event, EventKind, LAST_TICK};
 
 /// The most events, and the most broadcasts, that can be added in the picture.
 const EVENTS_MAX: usize = 24;

@@ -5,7 +5,7 @@ use faultline_lab_kit::controls::lockable::lockable;
 use faultline_lab_kit::controls::switch_field::switch_field;
 use faultline_lab_kit::editing::editor_controls::{action_button, labelled_button, sign};
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::logical_time::{BroadcastRun, Diagram, Relation, SKEW_MAX_MS, lamport_order};
+use faultline_model::topics::logical_time::{BroadcastRun, Diagram, Relation, SKEW_MAX_MS, lamport_order};
 use faultline_ui::widgets::{dynamic_text, select};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -25,11 +25,10 @@ mod view_model;
 
 use faultline_lab_kit::descriptor::{LabSpec, LazyProblems, RunSummary, StaticViewProps};
 use faultline_lab_kit::goals::Vocabulary;
-use faultline_lab_kit::hideable;
-use faultline_lab_kit::lab_entry;
 use faultline_lab_kit::problem::entry::LabOrProblem;
 use faultline_lab_kit::settings::setting::EmbedOption;
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_lab_kit::{hideable, lab_entry};
+use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::content::{self, Lab};
 use faultline_study::solve::Exercise;
 use settings::ClocksConfig;

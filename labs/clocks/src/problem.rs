@@ -5,8 +5,8 @@
 use faultline_lab_kit::problem::equation::Equation;
 use faultline_lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use faultline_lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
-use faultline_model::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, random_diagram};
-use faultline_model::prng::{self, SimRng, between, pick};
+use faultline_model::topics::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, random_diagram};
+use faultline_model::units::prng::{self, SimRng, between, pick};
 use faultline_ui::lazy_view;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Plain-text report of the logical clocks lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::logical_time::Relation;
+use faultline_model::topics::logical_time::Relation;
 
 use super::settings::ClocksConfig;
 use super::view_model::DiagramScene;

@@ -6,7 +6,7 @@ use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::logical_time::{DeliveryOrder, Diagram, EventKind, LAST_TICK};
+use faultline_model::topics::logical_time::{DeliveryOrder, Diagram, EventKind, LAST_TICK};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_builtin};
 use faultline_study::problem::NUMBER_MAX;

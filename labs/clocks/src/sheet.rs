@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::frame::{PageSlots, caption_of};
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::logical_time::{Diagram, EventKind, LAST_TICK};
+use faultline_model::topics::logical_time::{Diagram, EventKind, LAST_TICK};
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::solve::tab::Offer;
 use faultline_lab_kit::solve::versions::VERSIONS;
-use faultline_model::logical_time::{Diagram, EventKind, Relation, Timestamp};
+use faultline_model::topics::logical_time::{Diagram, EventKind, Relation, Timestamp};
 use faultline_platform::query::{self, truncate};
 use faultline_study::problem::lists::ItemList;
 use faultline_study::problem::{Equation, Figure};

@@ -1,6 +1,6 @@
 //! Labels, definitions and captions of the logical clocks lab.
 
-use faultline_model::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, Relation, Timestamp};
+use faultline_model::topics::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, Relation, Timestamp};
 use faultline_platform::format::join_words;
 
 use super::settings::{ClocksConfig, ClocksView, Stamp};

@@ -1,6 +1,6 @@
 //! Draws a space-time diagram: a line for each process, its events, the messages between them, and the view's results.
 
-use faultline_model::logical_time::{DeliveryOrder, EventKind, LAST_TICK, Marker, Relation};
+use faultline_model::topics::logical_time::{DeliveryOrder, EventKind, LAST_TICK, Marker, Relation};
 use faultline_viz::description::description;
 use faultline_viz::shapes::{circle, path, rect, text};
 use yew::prelude::*;

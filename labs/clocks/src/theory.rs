@@ -1,7 +1,7 @@
 //! The main idea of the logical clocks lab: only vector timestamps tell ordered events from concurrent ones.
 
 use faultline_lab_kit::sections::theory::{Chapter, main_idea};
-use faultline_model::logical_time::{Diagram, Relation};
+use faultline_model::topics::logical_time::{Diagram, Relation};
 use faultline_ui::table::{head, row, table};
 use yew::prelude::*;
 

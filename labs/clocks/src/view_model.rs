@@ -1,6 +1,6 @@
 //! What the picture, the caption and the report of the logical clocks lab show, and where it goes in the picture.
 
-use faultline_model::logical_time::{
+use faultline_model::topics::logical_time::{
     BroadcastRun, Crossings, Diagram, LAST_TICK, Marker, Overtaking, Relation, Timestamp,
 };
 

@@ -1,7 +1,7 @@
 //! Caption of the two-phase commit lab: how the run in the picture ends, and why.
 
-use faultline_model::two_phase_commit::Participant::{A, B};
-use faultline_model::two_phase_commit::{CommitEvent, Decision, Execution, Resolution, Verdict};
+use faultline_model::topics::two_phase_commit::Participant::{A, B};
+use faultline_model::topics::two_phase_commit::{CommitEvent, Decision, Execution, Resolution, Verdict};
 
 use super::strings::{crash_time, letter, message, only_blocked_bank, verb};
 use super::view_model::{PictureVm, Reveal};

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::two_phase_commit::{self, CommitRun, DecisionStore, InDoubtPolicy, Plan};
+use faultline_model::topics::two_phase_commit::{self, CommitRun, DecisionStore, InDoubtPolicy, Plan};
 
 use super::settings::{CRASH_POINTS, CommitConfig};
 use super::strings;

@@ -2,8 +2,8 @@
 //!
 //! Time is not to scale. Each kind of event has a fixed place, so that moving the crash moves nothing else.
 
-use faultline_model::two_phase_commit::Participant::{A, B};
-use faultline_model::two_phase_commit::{CommitEvent, Decision, Execution, Participant, STEPS, Step, Verdict};
+use faultline_model::topics::two_phase_commit::Participant::{A, B};
+use faultline_model::topics::two_phase_commit::{CommitEvent, Decision, Execution, Participant, STEPS, Step, Verdict};
 use faultline_ui::icon;
 use faultline_viz::avatar::{Expression, avatar};
 use faultline_viz::shapes::{

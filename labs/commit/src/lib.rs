@@ -22,11 +22,10 @@ mod view_model;
 
 use faultline_lab_kit::descriptor::{LabSpec, RunSummary, StaticViewProps};
 use faultline_lab_kit::goals::Vocabulary;
-use faultline_lab_kit::hideable;
-use faultline_lab_kit::lab_entry;
 use faultline_lab_kit::settings::setting::EmbedOption;
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::two_phase_commit::Execution;
+use faultline_lab_kit::{hideable, lab_entry};
+use faultline_model::topics::two_phase_commit::Execution;
+use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::content::{self, Lab};
 use settings::CommitConfig;
 use view_model::{PictureVm, Reveal};

@@ -1,6 +1,6 @@
 //! Plain-text report of the two-phase commit lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::two_phase_commit::{DecisionStore, Execution, STEPS, Step, TxnState};
+use faultline_model::topics::two_phase_commit::{DecisionStore, Execution, STEPS, Step, TxnState};
 
 use super::settings::CommitConfig;
 use super::strings::{event, guarantees, in_doubt_closed_forms, letter};

@@ -4,8 +4,8 @@ use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, DurationSetting, IntegerSetting, Lens, Setting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::tick::Tick;
-use faultline_model::two_phase_commit::{DecisionStore, Execution, InDoubtPolicy, Plan};
+use faultline_model::topics::two_phase_commit::{DecisionStore, Execution, InDoubtPolicy, Plan};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::Choices;
 
 use super::strings;

@@ -1,7 +1,9 @@
 //! UI strings of the two-phase commit lab.
 
-use faultline_model::maths::commit::{any_in_doubt, in_doubt, span};
-use faultline_model::two_phase_commit::{CommitEvent, Decision, Execution, InDoubtPolicy, Participant, Verdict};
+use faultline_model::topics::two_phase_commit::formulas::{any_in_doubt, in_doubt, span};
+use faultline_model::topics::two_phase_commit::{
+    CommitEvent, Decision, Execution, InDoubtPolicy, Participant, Verdict,
+};
 use faultline_platform::format::{fixed, plain_percent};
 
 use super::settings::{CommitConfig, Recovery};

@@ -6,7 +6,7 @@ use faultline_lab_kit::layout::{LabLayout, Tab};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::theory::{Chapter, MAIN_IDEA, main_idea};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::two_phase_commit::{InDoubtPolicy, Plan};
+use faultline_model::topics::two_phase_commit::{InDoubtPolicy, Plan};
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{dynamic_text, hint, panel, paragraph};
 use faultline_viz::crash_points::crash_mark;

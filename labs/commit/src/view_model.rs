@@ -1,6 +1,6 @@
 //! View model of the picture: one run, and a verdict for each crash point.
 
-use faultline_model::two_phase_commit::{CommitEvent, Execution, Participant, Verdict};
+use faultline_model::topics::two_phase_commit::{CommitEvent, Execution, Participant, Verdict};
 
 use super::settings::CommitConfig;
 use super::strings;

@@ -3,11 +3,11 @@
 use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::strings::{self, converged, duration, median, slowest};
-use faultline_model::leadership::{leadership_intervals, without_able_leader};
-use faultline_model::maths::throughput::{speedup, speedup_limit};
+use faultline_model::analysis::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::trace::Recording;
+use faultline_model::topics::throughput::{speedup, speedup_limit};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{fixed, pluralise};
 
 use super::picture::view_model::{Client, Status, written};

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::error_codes::N_BITS;
+use faultline_model::topics::error_codes::N_BITS;
 use faultline_platform::browser;
 use yew::prelude::*;
 

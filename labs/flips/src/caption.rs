@@ -1,6 +1,6 @@
 //! Caption of the error-codes lab: which codes cope with the damage, and why the others do not.
 
-use faultline_model::error_codes::{CODES, CheckOutcome, Code};
+use faultline_model::topics::error_codes::{CODES, CheckOutcome, Code};
 
 use super::run::{CodeResult, bit_flipped_by_ecc, decode, undetected_error};
 use super::settings::FlipsConfig;

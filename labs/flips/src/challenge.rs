@@ -3,7 +3,7 @@
 
 use faultline_lab_kit::goals::values::{one_of, whole};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::error_codes::{CODES, CheckOutcome, Code};
+use faultline_model::topics::error_codes::{CODES, CheckOutcome, Code};
 
 use super::run::decode;
 use super::settings::FlipsConfig;

@@ -1,6 +1,6 @@
 //! SVG of a long message and its CRC-32 as a grid of bits, highlighting an error pattern that the CRC does not detect.
 
-use faultline_model::error_codes::{Code, N_BITS};
+use faultline_model::topics::error_codes::{Code, N_BITS};
 use faultline_viz::shapes::text;
 use yew::prelude::*;
 

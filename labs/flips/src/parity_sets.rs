@@ -3,7 +3,7 @@
 //! Each parity bit has a power of two as its number, and covers the positions whose binary form contains that number. So
 //! the numbers of the checks that fail add up to the position of a single flipped bit.
 
-use faultline_model::error_codes::hamming;
+use faultline_model::topics::error_codes::hamming;
 use faultline_viz::shapes::{SMALL, Tone, rect, squares, text};
 use yew::prelude::*;
 
@@ -97,7 +97,7 @@ impl Geometry {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::error_codes::{Code, N_BITS};
+    use faultline_model::topics::error_codes::{Code, N_BITS};
 
     use super::*;
     use crate::run::decode_all;

@@ -1,6 +1,6 @@
 //! Plain-text report of the error-codes lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::error_codes::{CheckOutcome, Code};
+use faultline_model::topics::error_codes::{CheckOutcome, Code};
 
 use super::run::{CodeResult, decode_all, undetected_error};
 use super::settings::FlipsConfig;

@@ -2,9 +2,9 @@
 
 use std::sync::OnceLock;
 
-use faultline_model::error_codes::{CODES, CheckOutcome, Code, Codeword, crc};
-use faultline_model::maths::codes::{OutcomeRates, outcome_rates};
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::topics::error_codes::formulas::{OutcomeRates, outcome_rates};
+use faultline_model::topics::error_codes::{CODES, CheckOutcome, Code, Codeword, crc};
+use faultline_model::units::prng::{Fnv1a, base32_id};
 
 use super::settings::FlipsConfig;
 

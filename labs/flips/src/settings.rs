@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::settings::setting::{Config, Control, IntegerSetting, Setting, SliderSetting, TextSetting, row};
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::error_codes::{N_BITS, N_BYTES};
+use faultline_model::topics::error_codes::{N_BITS, N_BYTES};
 use faultline_platform::query::truncate;
 
 use super::strings;

@@ -1,7 +1,7 @@
 //! UI strings of the error-codes lab.
 
-use faultline_model::error_codes::{CheckOutcome, Code, N_BYTES};
-use faultline_model::maths::codes::Fraction;
+use faultline_model::topics::error_codes::formulas::Fraction;
+use faultline_model::topics::error_codes::{CheckOutcome, Code, N_BYTES};
 use faultline_platform::format::{join_words, percent_number, plain_percent, pluralise_large};
 
 use super::run::{CodeResult, undetected_error};

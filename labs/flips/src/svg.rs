@@ -1,6 +1,6 @@
 //! SVG of the message as one row of bits per character, next to the comparison that the bank makes for each code.
 
-use faultline_model::error_codes::{CheckOutcome, Code, N_BYTES};
+use faultline_model::topics::error_codes::{CheckOutcome, Code, N_BYTES};
 use faultline_viz::shapes::{self, SMALL, Tone, chip, picture_size, rounded_rect, stroke, text};
 use yew::prelude::*;
 

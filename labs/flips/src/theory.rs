@@ -1,7 +1,7 @@
 //! The main idea of the error-codes lab, with a figure of one checksum on its way to the bank.
 
 use faultline_lab_kit::sections::theory::{self, Chapter};
-use faultline_model::error_codes::Code;
+use faultline_model::topics::error_codes::Code;
 use faultline_viz::shapes::{self, SMALL, Tone, arrow, chip, straight, text};
 use yew::prelude::*;
 

@@ -7,7 +7,7 @@ use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::{frame, lazy_rest};
-use faultline_model::error_codes::{CODES, Code, N_BITS};
+use faultline_model::topics::error_codes::{CODES, Code, N_BITS};
 use faultline_platform::browser;
 use faultline_platform::content::ViewOption;
 use faultline_ui::lazy::RenderFn;

@@ -2,9 +2,9 @@
 
 use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::settings::service_inputs::from_ms;
-use faultline_model::kubernetes::closed_form::{recovery_s, replaced_s, rollout_limits, scale_up_s};
-use faultline_model::kubernetes::{ActionRecord, EventKind, INCIDENT_S, Incident, Settings, Version};
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::topics::kubernetes::closed_form::{recovery_s, replaced_s, rollout_limits, scale_up_s};
+use faultline_model::topics::kubernetes::{ActionRecord, EventKind, INCIDENT_S, Incident, Settings, Version};
 use faultline_platform::format::{duration_against, pluralise, seconds_rounded_down, with_percent_sign};
 use faultline_viz::verdicts::{VerdictLine, VerdictStatus};
 

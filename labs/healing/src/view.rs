@@ -8,7 +8,7 @@ use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
-use faultline_model::kubernetes::Incident;
+use faultline_model::topics::kubernetes::Incident;
 use faultline_platform::{browser, embed};
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::viewport::Viewport;

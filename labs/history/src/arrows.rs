@@ -1,6 +1,6 @@
 //! Draws the arrows from writes to the reads that returned them, around the bars in between.
 
-use faultline_model::consistency::{Completion, Conflict, Evidence, Op};
+use faultline_model::analysis::consistency::{Completion, Conflict, Evidence, Op};
 use faultline_viz::shapes::path;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::goals::values::challenge_start;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, assess_short};
+use faultline_model::analysis::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, assess_short};
 
 use super::settings::HistoryConfig;
 use super::{strings, view_model};

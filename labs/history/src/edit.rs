@@ -1,7 +1,7 @@
 //! Edits of a short history. Each returns the new history with the index of the edited operation, or `None` if the edit
 //! is impossible or changes nothing.
 
-use faultline_model::consistency::{Completion, History, Op, OpKind, SHORT_MAX};
+use faultline_model::analysis::consistency::{Completion, History, Op, OpKind, SHORT_MAX};
 use faultline_viz::cluster::draw::participant_name;
 use faultline_viz::cluster::view_model::Participant;
 

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::editing::editor_controls::{action_button, labelled_button, switch};
-use faultline_model::consistency::{Completion, History, Op, OpKind};
+use faultline_model::analysis::consistency::{Completion, History, Op, OpKind};
 use faultline_ui::widgets::{dynamic_text, hint};
 use yew::prelude::*;
 

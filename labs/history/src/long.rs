@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_jobs::tasks::LinearizabilityTask;
-use faultline_model::consistency::{Assessment, History, LongCheck};
+use faultline_model::analysis::consistency::{Assessment, History, LongCheck};
 use faultline_platform::jobs::{ProgressStrings, progress_bar, use_job};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Lazily loaded chunk that opens a history from a file or a sample.
 
 use faultline_lab_kit::editing::editor_controls::action_button;
-use faultline_model::consistency::generate::long_history;
-use faultline_model::consistency::{History, Model};
+use faultline_model::analysis::consistency::generate::long_history;
+use faultline_model::analysis::consistency::{History, Model};
 use faultline_platform::browser;
 use faultline_platform::file_import::history::{BYTES_MAX, Choices, TOO_LARGE};
 use faultline_platform::file_import::read_bytes;
@@ -142,7 +142,7 @@ fn sample_button(sample: &'static Sample, on_close: &Callback<Option<HistoryConf
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::consistency::{Op, QUICK_BUDGET, assess};
+    use faultline_model::analysis::consistency::{Op, QUICK_BUDGET, assess};
 
     use super::*;
 

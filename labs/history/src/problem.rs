@@ -5,9 +5,9 @@
 use faultline_lab_kit::problem::equation::Equation;
 use faultline_lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use faultline_lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
-use faultline_model::consistency::generate::{Recipe, short_history};
-use faultline_model::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, Verdict, assess_short};
-use faultline_model::prng::{self, SimRng, between, pick};
+use faultline_model::analysis::consistency::generate::{Recipe, short_history};
+use faultline_model::analysis::consistency::{History, Model, Op, OpKind, QUICK_BUDGET, Verdict, assess_short};
+use faultline_model::units::prng::{self, SimRng, between, pick};
 use faultline_platform::format::join_words;
 use faultline_ui::lazy_view;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Plain-text report of the consistency models lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::consistency::{Evidence, Model, QUICK_BUDGET, Verdict, assess};
+use faultline_model::analysis::consistency::{Evidence, Model, QUICK_BUDGET, Verdict, assess};
 
 use super::settings::{HistoryConfig, notation};
 use super::{problem, strings};

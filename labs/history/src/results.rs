@@ -3,7 +3,9 @@
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::editing::editor_controls::{action_button, labelled_button, sign};
 use faultline_lab_kit::frame::caption_of;
-use faultline_model::consistency::{Assessment, Completion, Conflict, Evidence, History, Model, Op, OpKind, View};
+use faultline_model::analysis::consistency::{
+    Assessment, Completion, Conflict, Evidence, History, Model, Op, OpKind, View,
+};
 use faultline_platform::format::{join_words, pluralise, pluralise_large};
 use faultline_ui::widgets::{dynamic_text, hint};
 use web_sys::HtmlInputElement;

@@ -7,7 +7,7 @@ use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, IntegerSetting, Setting, TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::consistency::{History, Model};
+use faultline_model::analysis::consistency::{History, Model};
 use faultline_platform::content;
 use faultline_platform::file_import::history::{self as history_file, ImportedHistory};
 use faultline_platform::query::{self, QUERY_MAX, truncate};
@@ -149,7 +149,7 @@ impl Config for HistoryConfig {
 mod tests {
     use expect_test::expect;
     use faultline_lab_tests::settings;
-    use faultline_model::consistency::generate::long_history;
+    use faultline_model::analysis::consistency::generate::long_history;
 
     use super::*;
 

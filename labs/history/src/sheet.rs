@@ -9,7 +9,7 @@ use faultline_lab_kit::frame::PageSlots;
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::consistency::{Assessment, History, Model, OpKind};
+use faultline_model::analysis::consistency::{Assessment, History, Model, OpKind};
 use faultline_platform::content::ViewOption;
 use faultline_ui::widgets::placeholder;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::solve::tab::Offer;
-use faultline_model::consistency::{
+use faultline_model::analysis::consistency::{
     Assessment, Evidence, History, Model, OpKind, QUICK_BUDGET, SHORT_MAX, Verdict, assess_short,
 };
 use faultline_platform::format::join_words;

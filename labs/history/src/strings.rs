@@ -1,6 +1,6 @@
 //! UI text of the consistency models lab.
 
-use faultline_model::consistency::{Assessment, Completion, Evidence, History, Model, Obstacle, Op, Verdict};
+use faultline_model::analysis::consistency::{Assessment, Completion, Evidence, History, Model, Obstacle, Op, Verdict};
 
 use super::edit::is_editable;
 
@@ -147,7 +147,7 @@ pub fn describe(history: &History, op: &Op, label: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::consistency::{QUICK_BUDGET, assess};
+    use faultline_model::analysis::consistency::{QUICK_BUDGET, assess};
 
     use super::*;
 

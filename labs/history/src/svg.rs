@@ -1,6 +1,6 @@
 //! Draws a history: a lane for each client, a bar for each operation, and the witness or the conflict on top.
 
-use faultline_model::consistency::{Completion, Evidence, Model, Op, OpKind, POINTS_PER_TICK};
+use faultline_model::analysis::consistency::{Completion, Evidence, Model, Op, OpKind, POINTS_PER_TICK};
 use faultline_platform::format::pluralise;
 use faultline_viz::description::description;
 use faultline_viz::shapes::{circle, label, path, rect, text};

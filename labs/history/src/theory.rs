@@ -1,7 +1,7 @@
 //! The main idea of the consistency models lab: a weaker model allows more histories.
 
 use faultline_lab_kit::sections::theory::{Chapter, main_idea};
-use faultline_model::consistency::{Model, QUICK_BUDGET, assess_short};
+use faultline_model::analysis::consistency::{Model, QUICK_BUDGET, assess_short};
 use faultline_ui::table::{head, row, table};
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@ use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::cues::use_on_cue;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
-use faultline_model::consistency::{Model, QUICK_BUDGET, assess_short};
+use faultline_model::analysis::consistency::{Model, QUICK_BUDGET, assess_short};
 use faultline_platform::browser;
 use faultline_platform::navigation::{NavigationKind, use_site};
 use faultline_ui::widgets::{hint, placeholder};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::consistency::{Assessment, Conflict, Evidence, History, Model, Op, POINTS_PER_TICK};
+use faultline_model::analysis::consistency::{Assessment, Conflict, Evidence, History, Model, Op, POINTS_PER_TICK};
 
 /// The width of the picture in ticks is a multiple of this, and at least twice as much.
 const TICK_STEP: u32 = 8;
@@ -286,8 +286,8 @@ fn has_room(history: &History, shown: &[(usize, usize)], row: usize, op: &Op) ->
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::consistency::generate::long_history;
-    use faultline_model::consistency::{Model, QUICK_BUDGET, assess};
+    use faultline_model::analysis::consistency::generate::long_history;
+    use faultline_model::analysis::consistency::{Model, QUICK_BUDGET, assess};
 
     use super::*;
 

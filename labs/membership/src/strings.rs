@@ -2,15 +2,15 @@
 
 use faultline_lab_kit::goals::Bound;
 use faultline_lab_kit::sim::{scenario, strings as labels};
-use faultline_model::ids::Endpoint;
-use faultline_model::maths::membership::{
+use faultline_model::protocols::membership::formulas::{
     Intervals, between_false_positives, false_positive_probability, rounds_until_probed,
 };
-use faultline_model::maths::probability::Probability;
 use faultline_model::protocols::membership::{CrashDetection, MembershipViews, State};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::trace::Recording;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{self, fixed, format_thousands};
 use faultline_platform::jobs::ProgressStrings;
 use faultline_viz::strings::display_name;

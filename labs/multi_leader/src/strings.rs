@@ -3,13 +3,13 @@
 use faultline_lab_kit::sim::client_stats::{ClientStats, Latencies};
 use faultline_lab_kit::sim::conflicts::Conflict;
 use faultline_lab_kit::sim::strings::{self, duration};
-use faultline_model::history::{Operation, Value};
-use faultline_model::ids::{Endpoint, OpId, ShortStr};
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
-use faultline_model::version::VersionVector;
-use faultline_model::world::Routing;
+use faultline_model::protocols::version::VersionVector;
+use faultline_model::sim::history::{Operation, Value};
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::world::Routing;
+use faultline_model::units::ids::{Endpoint, OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 
 use super::run::{AcceptedWrite, LostWrite, MultiLeaderRun, PropagationStats, single_leader_stats, write_latencies};

@@ -1,6 +1,6 @@
 //! Caption of the delivery semantics lab: how many times the customer is charged, and why.
 
-use faultline_model::delivery_semantics::{DeliveryEventKind as Kind, DeliveryRun, KeyScope, Plan, Step};
+use faultline_model::topics::delivery_semantics::{DeliveryEventKind as Kind, DeliveryRun, KeyScope, Plan, Step};
 
 use super::strings::charged;
 
@@ -97,7 +97,7 @@ fn cause_of_duplicate(plan: &Plan, run: &DeliveryRun, without_crash: &DeliveryRu
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_model::delivery_semantics::table;
+    use faultline_model::topics::delivery_semantics::table;
 
     use super::*;
     use crate::settings::OnceConfig;

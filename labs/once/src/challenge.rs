@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::delivery_semantics::DeliveryRun;
+use faultline_model::topics::delivery_semantics::DeliveryRun;
 
 use super::settings::{OnceConfig, STEPS, TRANSACTIONS};
 use super::{report, strings};
@@ -38,7 +38,7 @@ pub fn measures() -> Table<OnceConfig, [DeliveryRun]> {
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_model::delivery_semantics::table;
+    use faultline_model::topics::delivery_semantics::table;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::controls::{Controls, wrapper_classes};
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::delivery_semantics::{Plan, Step};
+use faultline_model::topics::delivery_semantics::{Plan, Step};
 use faultline_platform::browser;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
@@ -66,7 +66,7 @@ fn swapped(plan: &Plan, at: usize) -> [Step; 3] {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::delivery_semantics::KeyScope;
+    use faultline_model::topics::delivery_semantics::KeyScope;
 
     use super::*;
 

@@ -22,11 +22,10 @@ mod view_model;
 
 use faultline_lab_kit::descriptor::{LabSpec, RunSummary, StaticViewProps};
 use faultline_lab_kit::goals::Vocabulary;
-use faultline_lab_kit::hideable;
-use faultline_lab_kit::lab_entry;
 use faultline_lab_kit::settings::setting::EmbedOption;
-use faultline_model::delivery_semantics::{DeliveryRun, table};
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_lab_kit::{hideable, lab_entry};
+use faultline_model::topics::delivery_semantics::{DeliveryRun, table};
+use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::content::{self, Lab};
 use settings::OnceConfig;
 use view_model::{PictureVm, Reveal};

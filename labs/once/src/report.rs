@@ -1,6 +1,6 @@
 //! Plain-text report of the delivery semantics lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::delivery_semantics::{DeliveryEventKind, DeliveryRun, Event, Plan, Step};
+use faultline_model::topics::delivery_semantics::{DeliveryEventKind, DeliveryRun, Event, Plan, Step};
 use faultline_platform::query_values::choice_name;
 
 use super::settings::{OnceConfig, STEPS};

@@ -4,8 +4,8 @@ use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Setting, SliderSetting, TextSetting, row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::delivery_semantics::{DeliveryRun, FirstTry, KeyScope, Plan, Step};
-use faultline_model::tick::Tick;
+use faultline_model::topics::delivery_semantics::{DeliveryRun, FirstTry, KeyScope, Plan, Step};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
 

@@ -1,6 +1,6 @@
 //! UI strings of the delivery semantics lab.
 
-use faultline_model::delivery_semantics::{
+use faultline_model::topics::delivery_semantics::{
     self, DeliveryEventKind, DeliveryRun, Event, FirstTry, KeyScope, Plan, Step, table,
 };
 

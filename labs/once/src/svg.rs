@@ -2,7 +2,7 @@
 //!
 //! Time runs to the right, or downwards on a phone, and is not to scale.
 
-use faultline_model::delivery_semantics::Step;
+use faultline_model::topics::delivery_semantics::Step;
 use faultline_ui::icon;
 use faultline_viz::avatar::{Expression, avatar};
 use faultline_viz::crash_points::{CrashPoint, CrashPoints, crash_mark};

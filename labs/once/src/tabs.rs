@@ -9,8 +9,10 @@ use faultline_lab_kit::layout::{LabLayout, Tab};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::theory::{Chapter, MAIN_IDEA, main_idea};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::delivery_semantics::{DeliveryEventKind, DeliveryRun, ORDERS, Plan, Step, table as runs_of};
-use faultline_model::maths::delivery::deliveries;
+use faultline_model::topics::delivery_semantics::formulas::deliveries;
+use faultline_model::topics::delivery_semantics::{
+    DeliveryEventKind, DeliveryRun, ORDERS, Plan, Step, table as runs_of,
+};
 use faultline_platform::format::fixed;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{dynamic_text, hint, panel, paragraph};

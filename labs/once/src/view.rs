@@ -7,7 +7,7 @@ use faultline_lab_kit::layout::{LabLayout, use_layout};
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
-use faultline_model::delivery_semantics::table;
+use faultline_model::topics::delivery_semantics::table;
 use faultline_platform::content::ViewOption;
 use faultline_ui::lazy::RenderFn;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! View model of the picture: the first and the last delivery of one run, and a verdict for each crash point.
 
-use faultline_model::delivery_semantics::{
+use faultline_model::topics::delivery_semantics::{
     DeliveryEventKind as Kind, DeliveryRun, Event, FirstTry, KeyScope, Plan, Step,
 };
 
@@ -272,7 +272,7 @@ impl Delivery<'_> {
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_model::delivery_semantics::table;
+    use faultline_model::topics::delivery_semantics::table;
 
     use super::StepStatus::{Done, Duplicate, NotDone, RolledBack};
     use super::*;

@@ -1,12 +1,12 @@
 //! The lab's UI strings and text report.
 
 use faultline_lab_kit::goals::ConditionText;
-use faultline_model::ids::Endpoint;
-use faultline_model::placement::dataset::DataKind;
-use faultline_model::placement::key_import::ImportedKeys;
-use faultline_model::placement::ring::node_label;
-use faultline_model::placement::salt::SaltPosition;
-use faultline_model::placement::strategy::Strategy;
+use faultline_model::partitioning::placement::dataset::DataKind;
+use faultline_model::partitioning::placement::key_import::ImportedKeys;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::partitioning::placement::salt::SaltPosition;
+use faultline_model::partitioning::placement::strategy::Strategy;
+use faultline_model::units::ids::Endpoint;
 use faultline_platform::format::{self, fixed_against, format_thousands, pluralise_large};
 use faultline_viz::strings::display_name;
 
@@ -641,7 +641,7 @@ pub fn sizing_line(sizing: &SizingRow) -> String {
 
 /// UI strings of the request routing figure.
 pub mod routing {
-    use faultline_model::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
+    use faultline_model::partitioning::placement::routing::{MOVES_FROM_S, OnWrongNode, Route};
     use faultline_platform::format::{counted, fixed, format_thousands, percent, percent_from_ppm, pluralise_large};
 
     use crate::tabs::routing::RoutingRun;

@@ -1,8 +1,8 @@
 //! The caption and the working of the queueing lab: what the current settings lead to, and why.
 
 use faultline_lab_kit::run_pages::queue_page::untypical_run;
-use faultline_model::queueing::ServiceTimeDist;
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::ServiceTimeDist;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{self, fixed};
 
 use super::run::QueuesRun;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::goals::values::{whole, whole_millis};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::maths::queueing::median_of_slowest_ppm;
+use faultline_model::topics::queueing::formulas::median_of_slowest_ppm;
 
 use super::example::ExampleRun;
 use super::run::QueuesRun;

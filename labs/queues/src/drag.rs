@@ -3,7 +3,7 @@
 use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::settings::service_inputs::to_ms;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Playhead;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;

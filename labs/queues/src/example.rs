@@ -1,10 +1,10 @@
 //! The one-second examples: a few requests with chosen arrivals, which start at an idle server.
 
 use faultline_lab_kit::settings::service_inputs::from_ms;
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::queueing::Request;
-use faultline_model::queueing::schedule::{Arrival, serve};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::Request;
+use faultline_model::topics::queueing::schedule::{Arrival, serve};
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 
 use super::presses::Press;
 use super::settings::QueuesConfig;

@@ -4,8 +4,8 @@
 use faultline_lab_kit::editing::presses::{PressTarget, Presses};
 use faultline_lab_kit::page_state::FAULTS_KEY;
 use faultline_lab_kit::settings::service_inputs::{from_ms, to_ms};
-use faultline_model::queueing::Request;
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::Request;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::with_percent_sign;
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};

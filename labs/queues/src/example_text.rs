@@ -1,6 +1,6 @@
 //! The text of an example: its caption, its text alternative and its report.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{pluralise, with_percent_sign};
 
 use super::example::ExampleRun;

@@ -1,6 +1,6 @@
 //! The long run's chart of the mean wait at several utilisations. A press on a column sets that utilisation.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{fixed, with_percent_sign};
 use faultline_viz::shapes::{SMALL, Tone, lines, pressable_over, rect, rounded_rect, text};
 use yew::prelude::*;

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::queueing::Request;
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::Request;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{self, with_percent_sign};
 use faultline_viz::shapes::{self, SMALL, Tone, path, picture_size, rounded_rect, stroke, text};
 use yew::prelude::*;

@@ -2,10 +2,10 @@
 
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::throughput::scaled;
-use faultline_model::queueing::{SERVERS_MAX, Workload};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::{SERVERS_MAX, Workload};
+use faultline_model::topics::throughput::scaled;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format;
 use faultline_platform::format::time_in_ms;
 use faultline_ui::table::{head, row, table};

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use faultline_lab_kit::page_state::PressableConfig;
 use faultline_lab_kit::settings::setting::{Control, SettingValue};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 
 use super::example::PERIOD_MS;

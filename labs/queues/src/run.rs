@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::job::{self, Job};
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::queueing::{ClosedForm, NoClosedForm, closed_form, closed_form_under, mean_response};
-use faultline_model::queueing::{ArrivalRate, BalancingPolicy, QueueOutcome, Setup, Simulation, Workload};
-use faultline_model::tick::Tick;
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::topics::queueing::formulas::{
+    ClosedForm, NoClosedForm, closed_form, closed_form_under, mean_response,
+};
+use faultline_model::topics::queueing::{ArrivalRate, BalancingPolicy, QueueOutcome, Setup, Simulation, Workload};
+use faultline_model::units::tick::Tick;
 
 use super::settings::QueuesConfig;
 

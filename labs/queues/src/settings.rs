@@ -8,9 +8,9 @@ use faultline_lab_kit::settings::setting::{
     row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::decimal::Decimal;
-use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup, Workload};
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup, Workload};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::QueryParams;
 use faultline_platform::query_values::{Choices, parse_builtin};
 

@@ -1,13 +1,13 @@
 //! UI strings and text report of the queueing lab.
 
 use faultline_lab_kit::goals::ConditionText;
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::estimates::slowest_of;
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::queueing::median_of_slowest_ppm;
-use faultline_model::maths::throughput::{best_number, scaled};
-use faultline_model::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup};
-use faultline_model::tick::Tick;
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::topics::estimates::slowest_of;
+use faultline_model::topics::queueing::formulas::median_of_slowest_ppm;
+use faultline_model::topics::queueing::{BalancingPolicy, SERVERS_MAX, ServiceTimeDist, Setup};
+use faultline_model::topics::throughput::{best_number, scaled};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
     self, duration_against, exact_duration, fixed, format_thousands, significant_ms, time_in_ms,
 };

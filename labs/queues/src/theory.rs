@@ -1,9 +1,9 @@
 //! The main idea of the queueing lab: waiting time grows without bound as the utilisation nears 100 %.
 
 use faultline_lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
-use faultline_model::maths::queueing::closed_form;
-use faultline_model::queueing::Setup;
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::Setup;
+use faultline_model::topics::queueing::formulas::closed_form;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{response_time, with_percent_sign};
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::jobs::{self, use_job, use_job_if};
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::memo::Identity;

@@ -1,10 +1,10 @@
 //! UI strings of the Raft lab.
 
 use faultline_lab_kit::sim::{Experiment, strings};
-use faultline_model::maths::confidence::Proportion;
-use faultline_model::maths::election::{kth_answer, uncontested_probability};
-use faultline_model::maths::latency::{Latency, Leg};
-use faultline_model::tick::Tick;
+use faultline_model::protocols::raft::election::{kth_answer, uncontested_probability};
+use faultline_model::sim::latency::{Latency, Leg};
+use faultline_model::statistics::confidence::Proportion;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{fixed, percent_number};
 use faultline_platform::jobs::ProgressStrings;
 

@@ -1,8 +1,8 @@
 //! The lab's sheet of Solve: which keys move under hash mod N when the number of servers changes.
 
 use faultline_lab_kit::solve::drawing::{chip, drawing, name_width, room};
-use faultline_model::maths::placement::mod_moved;
-use faultline_model::maths::probability::Probability;
+use faultline_model::partitioning::placement::formulas::mod_moved;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::precise_percent;
 use faultline_platform::format::pluralise;
 use faultline_platform::query;

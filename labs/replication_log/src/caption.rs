@@ -1,6 +1,6 @@
 //! The caption of the replication log lab: what the log has done to follower B, and why.
 
-use faultline_model::replication_log::{Entry, Replication, Statement, Term};
+use faultline_model::topics::replication_log::{Entry, Replication, Statement, Term};
 use faultline_platform::format::pluralise_large;
 
 use super::divergence::{Divergence, calls, divergences};

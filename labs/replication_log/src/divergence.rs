@@ -1,6 +1,6 @@
 //! Explains how one log entry has had another effect on follower B than on the leader.
 
-use faultline_model::replication_log::{Assignment, Change, Entry, Row, Statement, Term};
+use faultline_model::topics::replication_log::{Assignment, Change, Entry, Row, Statement, Term};
 
 /// The reason why an entry's effects differ. Each pair has the leader's value first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

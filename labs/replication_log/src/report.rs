@@ -1,6 +1,6 @@
 //! The text report of the replication log lab. Evidence in the content files is checked against it.
 
-use faultline_model::replication_log::{Cause, Cell, Column, Difference, OLDER_ID, ReplayOutcome, Replication};
+use faultline_model::topics::replication_log::{Cause, Cell, Column, Difference, OLDER_ID, ReplayOutcome, Replication};
 use faultline_platform::format::format_thousands;
 
 use super::settings::LogConfig;

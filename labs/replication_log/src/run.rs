@@ -1,7 +1,7 @@
 //! Runs the replication-log model and fingerprints its result.
 
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::replication_log::{Column, ReplayOutcome, Replication, Row, Table, replicate};
+use faultline_model::topics::replication_log::{Column, ReplayOutcome, Replication, Row, Table, replicate};
+use faultline_model::units::prng::{Fnv1a, base32_id};
 
 use super::settings::LogConfig;
 

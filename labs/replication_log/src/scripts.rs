@@ -1,6 +1,6 @@
 //! The example scripts, and the writes that the picture offers to append to a script.
 
-use faultline_model::replication_log::{Line, Statement, Term};
+use faultline_model::topics::replication_log::{Line, Statement, Term};
 use faultline_platform::format::pluralise_large;
 use faultline_platform::query_values::parse_builtin;
 

@@ -4,7 +4,9 @@ use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, IntegerSetting, SeedSetting, Setting, SettingValue, SliderSetting, TextSetting, row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::replication_log::{self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script};
+use faultline_model::topics::replication_log::{
+    self, BadLine, LogKind, STORAGE_VERSION, Script, Substitutes, parse_script,
+};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_builtin, parse_count};
 

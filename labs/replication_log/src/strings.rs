@@ -1,7 +1,7 @@
 //! UI strings of the replication log lab.
 
-use faultline_model::placement::ring::node_label;
-use faultline_model::replication_log::Term;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::topics::replication_log::Term;
 use faultline_platform::format::{fixed, format_thousands, pluralise_large};
 
 use super::settings::LogFormat;

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_model::replication_log::Column;
+use faultline_model::topics::replication_log::Column;
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::shapes::{

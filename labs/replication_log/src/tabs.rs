@@ -10,7 +10,7 @@ use faultline_lab_kit::layout::{LabLayout, Tab};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::replication_log::{BadLine, Cell, Column, Entry, OLDER_ID, ReplayOutcome, Script, Table};
+use faultline_model::topics::replication_log::{BadLine, Cell, Column, Entry, OLDER_ID, ReplayOutcome, Script, Table};
 use faultline_platform::format::format_thousands;
 use faultline_ui::table::{Row, head, row, table, text};
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
@@ -87,7 +87,7 @@ fn log(entries: &[Entry]) -> Html {
 
 /// Renders a replica's table, marking the cells that differ from the leader's.
 fn replica_table(name: &str, replica: u8, data: &Table, outcome: &ReplayOutcome) -> Html {
-    let row = |row: &faultline_model::replication_log::Row| {
+    let row = |row: &faultline_model::topics::replication_log::Row| {
         let cell = |column: Column| {
             let value = match (column, row.id) {
                 (Column::Id, OLDER_ID) => {

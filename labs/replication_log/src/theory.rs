@@ -1,7 +1,7 @@
 //! The main idea of the replication log lab, with a figure of one statement in the three log formats.
 
 use faultline_lab_kit::sections::theory::{self, Chapter};
-use faultline_model::replication_log::Replication;
+use faultline_model::topics::replication_log::Replication;
 use faultline_platform::format::format_thousands;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::shapes::{self, Tone, arrow, chip, straight, text};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_model::replication_log::{
+use faultline_model::topics::replication_log::{
     Applied, Change, Column, Entry, OLDER_ID, Replication, Row, STORAGE_VERSION, time_of_day,
 };
 use faultline_platform::format::join_words;

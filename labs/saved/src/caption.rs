@@ -1,6 +1,6 @@
 //! Caption of the crash recovery lab: what has happened at the moment in the picture, and why.
 
-use faultline_model::storage::power_cut::{self, FsyncMode, Page, Plan, RecoveryResult, Step};
+use faultline_model::topics::storage::power_cut::{self, FsyncMode, Page, Plan, RecoveryResult, Step};
 
 use super::settings::{CrashPhase, SavedConfig};
 use super::view_model::{Snapshot, is_violation};

@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::goals::values::{setting_value, whole};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::maths::durability::durable_writes_per_second;
-use faultline_model::storage::power_cut::{CrashPoint, FsyncMode, Step};
+use faultline_model::topics::storage::formulas::durable_writes_per_second;
+use faultline_model::topics::storage::power_cut::{CrashPoint, FsyncMode, Step};
 
 use super::settings::SavedConfig;
 use super::step_order::STEPS;

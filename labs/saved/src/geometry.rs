@@ -1,6 +1,6 @@
 //! Positions in the picture, in SVG units.
 
-use faultline_model::storage::power_cut::Block;
+use faultline_model::topics::storage::power_cut::Block;
 
 /// The left edge of the steps, the memory and the disk.
 pub const LEFT: i32 = 6;
@@ -97,7 +97,7 @@ impl Geometry {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::storage::power_cut::PAGES_MAX;
+    use faultline_model::topics::storage::power_cut::PAGES_MAX;
 
     use super::*;
 

@@ -3,7 +3,7 @@
 //! The model knows only whether a page is old, new or garbage. These balances are labels for those states, chosen so
 //! that they total [`TOTAL`] exactly when the pages are all old or all new.
 
-use faultline_model::storage::power_cut::Page;
+use faultline_model::topics::storage::power_cut::Page;
 
 /// The sum of all balances, before and after the payment.
 pub const TOTAL: u32 = 100;
@@ -64,7 +64,7 @@ pub fn format_sum(pages: &[Page]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::storage::power_cut::PAGES_MAX;
+    use faultline_model::topics::storage::power_cut::PAGES_MAX;
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! Plain-text report of the crash recovery lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::storage::power_cut::{CrashPoint, Plan, RecoveryResult, Step, all_disks};
+use faultline_model::topics::storage::power_cut::{CrashPoint, Plan, RecoveryResult, Step, all_disks};
 
 use super::payment::format_sum;
 use super::settings::{CrashPhase, SavedConfig};

@@ -5,8 +5,8 @@ use faultline_lab_kit::settings::setting::{
     row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::storage::power_cut::{Block, FsyncMode, PAGES_MAX, Plan};
-use faultline_model::tick::Tick;
+use faultline_model::topics::storage::power_cut::{Block, FsyncMode, PAGES_MAX, Plan};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_count};
 

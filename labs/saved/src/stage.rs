@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::editing::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::storage::power_cut::Block;
+use faultline_model::topics::storage::power_cut::Block;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The order of the steps that write a change, and which steps are omitted.
 
-use faultline_model::storage::power_cut::Step;
+use faultline_model::topics::storage::power_cut::Step;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, choice_name, parse_choice};
 use faultline_study::shuffle::moved;

@@ -1,6 +1,6 @@
 //! SVG of the memory above the disk. Each block falls from one to the other, past a tag that says whether it got there.
 
-use faultline_model::storage::power_cut::{Block, Page};
+use faultline_model::topics::storage::power_cut::{Block, Page};
 use faultline_ui::widgets::by_key;
 use faultline_viz::shapes::{
     SMALL, Tone, arrow, chip, lines, pressable, rounded_rect, server_box, straight, stroke, text,

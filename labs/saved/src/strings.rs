@@ -1,9 +1,9 @@
 //! UI strings of the crash recovery lab.
 
 use faultline_lab_kit::goals::ConditionText;
-use faultline_model::maths::durability::{checkpoint_cost, durable_writes_per_second, lost_max, lost_mean};
-use faultline_model::maths::estimates::checkpoint_interval;
-use faultline_model::storage::power_cut::{
+use faultline_model::topics::estimates::checkpoint_interval;
+use faultline_model::topics::storage::formulas::{checkpoint_cost, durable_writes_per_second, lost_max, lost_mean};
+use faultline_model::topics::storage::power_cut::{
     Block, CrashPoint, Disk, FsyncMode, Page, Plan, RecoveryResult, Step, all_disks,
 };
 use faultline_platform::format::{self, fixed, format_thousands};

@@ -1,6 +1,6 @@
 //! SVG of the lab: the program's steps with the power cut, the memory above the disk, and Ana with the total.
 
-use faultline_model::storage::power_cut::{Block, CrashPoint, Step};
+use faultline_model::topics::storage::power_cut::{Block, CrashPoint, Step};
 use faultline_ui::icon;
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};

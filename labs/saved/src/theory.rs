@@ -1,7 +1,7 @@
 //! The main idea of the crash recovery lab, with a figure of where the change is after each step.
 
 use faultline_lab_kit::sections::theory::{self, Chapter};
-use faultline_model::storage::power_cut::{self, Block, CrashPoint, Disk, Plan, RecoveryResult};
+use faultline_model::topics::storage::power_cut::{self, Block, CrashPoint, Disk, Plan, RecoveryResult};
 use faultline_viz::shapes::{self, SMALL, Tone, chip, text};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! View model of the picture: one power cut, and one of the disk states that it can leave.
 
-use faultline_model::storage::power_cut::{self, Block, CrashPoint, Disk, Page, Plan, RecoveryResult, Step};
+use faultline_model::topics::storage::power_cut::{self, Block, CrashPoint, Disk, Page, Plan, RecoveryResult, Step};
 
 use super::settings::{CrashPhase, SavedConfig};
 

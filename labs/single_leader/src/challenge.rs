@@ -5,11 +5,11 @@ use faultline_lab_kit::goals::{Bound, Condition, Table};
 use faultline_lab_kit::sim::counterexample::goal;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_kit::sim::{Experiment, strings as labels};
-use faultline_model::checks::Property;
+use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::single_leader::Reads;
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::duration_against;
 
 use super::run::{self, FailoverCost, n_leader_crashes};

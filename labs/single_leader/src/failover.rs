@@ -1,8 +1,8 @@
 //! Panel on the cost of losing the leader, compared across reruns of the scenario under other settings.
 
 use faultline_lab_kit::sim::{Experiment, strings as labels};
-use faultline_model::scenario::write_steps;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::write_steps;
+use faultline_model::units::tick::Tick;
 use faultline_platform::navigation::Link;
 use faultline_platform::query;
 use faultline_platform::route::Route;

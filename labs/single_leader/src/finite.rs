@@ -9,11 +9,11 @@ use faultline_lab_kit::sim::replay::{change_times, has_several_keys};
 use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::why::Explained;
-use faultline_model::leadership::leadership_intervals;
+use faultline_model::analysis::leadership::leadership_intervals;
 use faultline_model::protocols::single_leader::{Entry, InSyncHistory, Replica};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
-use faultline_model::world::Simulator;
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::Simulator;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::{self, Anchor, Label};
 use faultline_viz::cluster::view_model::TextCard;
 

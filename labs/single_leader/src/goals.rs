@@ -1,7 +1,7 @@
 //! What the goals of the single-leader lab's live run count.
 
 use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::prices::is_saved_write;
 

@@ -3,11 +3,11 @@
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_kit::sim::strings::duration;
-use faultline_model::closed_loop::play;
+use faultline_model::protocols::quorum_system::members;
 use faultline_model::protocols::single_leader::{InSyncHistory, InSyncRules, InSyncSet, ProducerAcks};
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
-use faultline_model::world::run_watched;
+use faultline_model::sim::closed_loop::play;
+use faultline_model::sim::world::run_watched;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{join_words, pluralise};
 use faultline_ui::table::{row, table};
 use faultline_ui::widgets::{hint, panel};

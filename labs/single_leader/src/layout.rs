@@ -145,7 +145,7 @@ mod tests {
     use faultline_lab_kit::live::{LiveRun, user_actions};
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_kit::sim::live_params::phases;
-    use faultline_model::tick::Tick;
+    use faultline_model::units::tick::Tick;
     use faultline_viz::cluster::labels::{PARTITION, visible_labels};
     use faultline_viz::cluster::snapshot::ClusterSnapshot;
     use faultline_viz::shapes::bezier_point;

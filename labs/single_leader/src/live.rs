@@ -12,14 +12,14 @@ use faultline_lab_kit::live::{
     LogState, MessageGlyph, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history,
     explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint, with_clients,
 };
-use faultline_model::closed_loop::{Phase, RequestTarget, Round, play};
-use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::history::Value;
+use faultline_model::analysis::explain::{Elections, RunFacts};
+use faultline_model::protocols::quorum_system::members;
 use faultline_model::protocols::single_leader::{InSyncHistory, Message, ProducerAcks, Reads, Replica, SingleLeader};
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
-use faultline_model::world::Setup;
+use faultline_model::sim::closed_loop::{Phase, RequestTarget, Round, play};
+use faultline_model::sim::history::Value;
+use faultline_model::sim::trace::Trace;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
 use faultline_viz::cluster::view_model::AnyTrace;

@@ -1,10 +1,10 @@
 //! Table of every replica's log at the playhead, with a row per replica and a column per log index.
 
-use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::single_leader::{Entry, Note, Replica, SingleLeader};
-use faultline_model::tick::Tick;
-use faultline_model::trace::EventKind;
-use faultline_model::world::{Run, run_until};
+use faultline_model::sim::trace::EventKind;
+use faultline_model::sim::world::{Run, run_until};
+use faultline_model::units::ids::{Endpoint, OpId};
+use faultline_model::units::tick::Tick;
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;
 use faultline_ui::table::{Row, table, text};

@@ -8,7 +8,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sim::live_params::LiveParams;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::rounded_ms;
 
 use super::controls::{main_controls, reader_list};

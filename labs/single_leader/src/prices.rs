@@ -1,8 +1,8 @@
 //! What the choices of a live run gain and cost, measured in short runs of their own.
 
 use faultline_lab_kit::live::{ClientResult, LiveRun, LiveViewModel, OpStatus};
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::tick::Tick;
 
 use super::settings::LeaderConfig;
 

@@ -2,15 +2,15 @@
 
 use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::client_stats::Latencies;
-use faultline_model::checks::{Property, WriteOrder, consistent_prefix, one_leader};
-use faultline_model::counterexample::{Scope, SearchSpec};
-use faultline_model::history::Operation;
-use faultline_model::leadership::{LeadershipInterval, leadership_intervals, without_able_leader};
-use faultline_model::maths::latency::Latency;
+use faultline_model::analysis::checks::{Property, WriteOrder, consistent_prefix, one_leader};
+use faultline_model::analysis::counterexample::{Scope, SearchSpec};
+use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals, without_able_leader};
 use faultline_model::protocols::single_leader::{Failover, SingleLeader};
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::scenario::Action;
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 
 use super::settings::LeaderConfig;
 

@@ -7,12 +7,12 @@ use faultline_lab_kit::settings::setting::{
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::latency::Latency;
-use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::single_leader::{Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader};
-use faultline_model::tick::Tick;
-use faultline_model::world::{Routing, Setup};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::world::{Routing, Setup};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, millionths, n_clients, parse_duration_in, parse_latency, steps_param};
 
 use super::strings;

@@ -3,10 +3,10 @@
 use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::sim::client_stats::Latencies;
 use faultline_lab_kit::sim::{Experiment, strings};
-use faultline_model::ids::Endpoint;
 use faultline_model::protocols::single_leader::{Apply, ProducerAcks, Reads};
-use faultline_model::tick::Tick;
-use faultline_model::world::Routing;
+use faultline_model::sim::world::Routing;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::strings::display_name;
 
 use super::in_sync;

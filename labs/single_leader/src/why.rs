@@ -6,10 +6,10 @@ use faultline_lab_kit::live::{LiveViewModel, Participant, live_facts, participan
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::timeouts::{better_network, more_servers, other_server, round_trip};
 use faultline_lab_kit::why::{Case, Explained, Milestone, Remedy, Rerun};
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, Reason, RunFacts, Shortfall};
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, Needs, Reason, RunFacts, Shortfall};
 use faultline_model::protocols::single_leader::{Failover, ProducerAcks, Reads};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 use faultline_viz::cluster::labels::{self, Term};
 

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use faultline_lab_kit::problem::{self, Expected, Part, Posed, Problem, ProblemSource, SetQuestion};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::prng::{SimRng, between, pick};
-use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Cluster, Faults, Key, Level, Node, Placement, node_name, set_of};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Client, Cluster, Faults, Key, Level, Node, Placement, node_name, set_of};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::units::prng::{SimRng, between, pick};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{join_words, pluralise};
 use faultline_ui::lazy_view;
 use yew::prelude::*;

@@ -2,13 +2,13 @@
 
 use std::cell::RefCell;
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::quorum_system::members;
-use faultline_model::store::{
+use faultline_model::partitioning::store::{
     Change, Client, Cluster, Epoch, Faults, NODE_CAPACITY_GB, Part, Placement, Quota, RequestRecord, Status, Topology,
     node_name, set_of,
 };
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
     capitalised, fixed_rounded_down, from_millionths, join_words, pluralise, with_percent_sign,
 };

@@ -2,15 +2,15 @@
 
 use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::settings::service_inputs::{DerivedMetrics, headroom};
-use faultline_model::maths::capacity::{Fleet, Service};
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::storm::{self, ClosedForm};
-use faultline_model::retry_storm::breaker::{Defaults, State};
-use faultline_model::retry_storm::contention::BackoffStrategy;
-use faultline_model::retry_storm::{
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::topics::capacity::{Fleet, Service};
+use faultline_model::topics::retry_storm::breaker::{Defaults, State};
+use faultline_model::topics::retry_storm::contention::BackoffStrategy;
+use faultline_model::topics::retry_storm::formulas::{self, ClosedForm};
+use faultline_model::topics::retry_storm::{
     Breaker, EventKind, FailureCount, Incident, QueueDiscipline, Recovery, RetryBackoff, SLOT, Settings,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
     counted, duration_against, exact_duration, fixed, format_thousands, percent_rounded_down, pluralise,
     pluralise_large, short_seconds,
@@ -321,7 +321,7 @@ pub fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetric
     if !service.is_stable() {
         return DerivedMetrics { headline, is_bad: true, detail: headroom(&Fleet::new(service)) };
     }
-    let sent = fixed(storm::load_in_storm(settings), 0).parse().unwrap_or_default();
+    let sent = fixed(formulas::load_in_storm(settings), 0).parse().unwrap_or_default();
     DerivedMetrics {
         headline,
         is_bad: false,
@@ -519,7 +519,7 @@ fn shortest_storm_outage(run: &Run) -> String {
     if !run.has_capacity() {
         return "no outage is needed: the load alone exceeds the capacity".to_owned();
     }
-    in_seconds(storm::tipping_outage(run.settings()), 2)
+    in_seconds(formulas::tipping_outage(run.settings()), 2)
 }
 
 fn in_seconds(time: Tick, decimals: u32) -> String {
@@ -539,7 +539,7 @@ fn closed_form(run: &Run) -> String {
         Some(ClosedForm::Recovers(after)) => in_seconds(after, 0),
         Some(ClosedForm::Never) => "never".to_owned(),
     };
-    if storm::is_rough(settings) {
+    if formulas::is_rough(settings) {
         format!("{prediction} (rough: at these settings, chance can start or end a storm)")
     } else {
         prediction

@@ -4,7 +4,7 @@
 //! reuses its prerendered DOM node (see `save_prerendered_svgs`).
 
 use faultline_lab_kit::descriptor::{InLesson, StaticViewProps};
-use faultline_model::tick::{Tick, parse_duration};
+use faultline_model::units::tick::{Tick, parse_duration};
 use faultline_platform::content::{self, Figure, FigureControl};
 use faultline_platform::navigation::Link;
 use faultline_platform::query::{self, Query};

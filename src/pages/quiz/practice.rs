@@ -4,7 +4,7 @@
 //! one. The next question uses the next seed, and `from` is the first seed of the round. A visit without a seed draws
 //! one, for the topics that the student is studying. The answers do not affect spaced repetition.
 
-use faultline_model::prng;
+use faultline_model::units::prng;
 use faultline_platform::browser;
 use faultline_platform::content::{self, Card, CardKind, TextBundle, Topic};
 use faultline_platform::loader::use_text_bundles;

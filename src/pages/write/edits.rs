@@ -1,6 +1,6 @@
 //! The callbacks that change the program or the scenario.
 
-use faultline_model::scenario::Step;
+use faultline_model::sim::scenario::Step;
 use faultline_script::challenges::Scenario;
 use faultline_study::programs::Program;
 use yew::prelude::*;

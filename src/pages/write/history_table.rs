@@ -4,10 +4,10 @@
 //! This is the replay-mode counterpart of `viz/cluster/history_chart.rs`. These runs have only a few operations within
 //! milliseconds, so each gets its own column regardless of the time between them.
 
-use faultline_model::history::{Command, Operation, Outcome};
-use faultline_model::scenario::{Action, ms};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::history::{Command, Operation, Outcome};
+use faultline_model::sim::scenario::{Action, ms};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 use faultline_script::challenges::N_CLIENTS;
 use faultline_script::transcript::Transcript;
 use faultline_ui::widgets::dynamic_text;
@@ -192,7 +192,7 @@ fn fault_label(action: &Action) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::scenario::parse_steps;
+    use faultline_model::sim::scenario::parse_steps;
     use faultline_script::challenges::{Scenario, by_name};
 
     use super::super::run::record_natively;

@@ -10,8 +10,8 @@
 //! &seed=7&do=0 write c0 r0 x=1      the scenario being displayed
 //! ```
 
-use faultline_model::prng::Fnv1a;
-use faultline_model::scenario::{Step, parse_steps, write_steps};
+use faultline_model::sim::scenario::{Step, parse_steps, write_steps};
+use faultline_model::units::prng::Fnv1a;
 use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
 use faultline_platform::query_values::step_error_message;
 use faultline_script::challenges::{CHALLENGES, Challenge, GUARANTEES, Scenario, by_name};
@@ -230,7 +230,7 @@ fn steps(query_params: &mut QueryParams, key: &str, challenge: &Challenge) -> Op
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::checks::Property;
+    use faultline_model::analysis::checks::Property;
     use faultline_study::programs::{ProgramTab, SavedProgram};
     use faultline_study::testing::FakeStorage;
 

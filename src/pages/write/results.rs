@@ -1,6 +1,6 @@
 //! The results panel (which checks pass and what to do next) and the navigation through the challenge sequence.
 
-use faultline_model::trace::Recording;
+use faultline_model::sim::trace::Recording;
 use faultline_platform::embed;
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;

@@ -1,6 +1,6 @@
 //! Runs the program on the scenario, and keeps the run that is on screen.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_script::ScriptError;
 use faultline_script::rpc::{Request, Response, encode_request};
 use faultline_script::transcript::Transcript;

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sim::panels::forked;
 use faultline_lab_kit::sim::strings::ACTIONS;
-use faultline_model::history::Command;
-use faultline_model::scenario::{Action, Step, ms};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, Recording};
+use faultline_model::sim::history::Command;
+use faultline_model::sim::scenario::{Action, Step, ms};
+use faultline_model::sim::trace::{Event, EventKind, Recording};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_script::challenges::Challenge;
 use faultline_script::transcript::Transcript;

@@ -1,6 +1,6 @@
 //! The questions that an exam link draws.
 
-use faultline_model::prng::{self, Fnv1a};
+use faultline_model::units::prng::{self, Fnv1a};
 use faultline_platform::content::{self, CardKind, Topic};
 use faultline_study::exam::{Askable, Attempt, Attempts, Item, QuestionSet, Report};
 use faultline_study::problem::KINDS;

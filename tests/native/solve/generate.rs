@@ -1,6 +1,6 @@
 //! Random exercises. Each has what its oracle needs, and its givens as a plain query.
 
-use faultline_model::prng::{self, SimRng, between, pick};
+use faultline_model::units::prng::{self, SimRng, between, pick};
 
 /// Returns a generator for each of `n` exercises.
 pub fn streams(n: u64) -> impl Iterator<Item = SimRng> {

@@ -1,6 +1,6 @@
 //! Solves random exercises again by brute force, and compares every unknown.
 
-use faultline_model::prng::{between, pick};
+use faultline_model::units::prng::{between, pick};
 
 use super::generate::{self, Event, Op, Ring, Sites, System, Voting, letters, list, streams};
 use super::{answers, sheet, solve, values};

@@ -12,11 +12,11 @@ mod transitions;
 
 use std::time::Instant;
 
-use faultline_model::checks::Property;
-use faultline_model::counterexample::{DeepSearch, Scope, Search, SearchSpec};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::{DeepSearch, Scope, Search, SearchSpec};
 use faultline_model::job;
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::units::tick::Tick;
+use faultline_model::sim::world::Setup;
 use stateright::{Checker, Model};
 
 use replication::Replication;

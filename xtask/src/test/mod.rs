@@ -42,7 +42,7 @@ pub enum Group {
     Lint,
     /// The JavaScript lint, type check and unit tests.
     Js,
-    /// `cargo test --workspace`.
+    /// `cargo test --workspace`, without the tools that only a release needs.
     Native,
     /// Browser smoke tests on a development build.
     Smoke,

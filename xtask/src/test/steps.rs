@@ -22,6 +22,11 @@ pub struct TestStep {
     pub run: fn(&mut TestRun) -> Result<()>,
 }
 
+/// Leaves out the tools that only a release needs, which take minutes to compile.
+const NATIVE_TESTS: &str = "test --workspace --exclude faultline-previews --exclude faultline-release";
+/// Without `--workspace`, cargo would resolve other features, and compile the tools' dependencies again.
+const RELEASE_TOOL_TESTS: &str = "test --workspace --bin faultline-previews --test cli --bin faultline-release";
+
 pub const STEPS: &[TestStep] = &[
     TestStep {
         name: "Formatting",
@@ -62,7 +67,7 @@ pub const STEPS: &[TestStep] = &[
         tools: setup::PYTHON_LINT,
         run: |_| record::lint(),
     },
-    // The next three steps come before the release build, whose link-time optimisation leaves a core free for them.
+    // The next four steps come before the release build, whose link-time optimisation leaves a core free for them.
     TestStep {
         name: "Clippy for wasm32",
         groups: &[Extended, Lint],
@@ -80,6 +85,12 @@ pub const STEPS: &[TestStep] = &[
         groups: &[Extended, Prometheus],
         tools: setup::PROMETHEUS,
         run: prometheus_tests,
+    },
+    TestStep {
+        name: "Tests of the release tools",
+        groups: &[Extended],
+        tools: setup::NATIVE,
+        run: |_| cargo("the tests of the release tools", RELEASE_TOOL_TESTS),
     },
     TestStep {
         name: "Release build",
@@ -160,9 +171,9 @@ fn native_tests(run: &mut TestRun) -> Result<()> {
         return one_lab::native_tests(lab);
     }
 
-    cargo("compiling the native tests", "test --workspace --no-run")?;
+    cargo("compiling the native tests", &format!("{NATIVE_TESTS} --no-run"))?;
     run.sites.compile_native_tools()?;
-    cargo("the native tests", "test --workspace")
+    cargo("the native tests", NATIVE_TESTS)
 }
 
 fn smoke_tests(run: &mut TestRun) -> Result<()> {

@@ -1,7 +1,7 @@
 //! Applies a user action (a fault or a setting change) to the live run at the playhead.
 
-use faultline_model::scenario::{Action, STEPS_MAX, Step, parse_steps};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, STEPS_MAX, Step, parse_steps};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserActionKind;
 
 use crate::live::user_actions;

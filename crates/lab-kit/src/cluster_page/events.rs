@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::ids::Endpoint;
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind, name_action};
 use faultline_viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::history_chart::HistoryChart;
 use faultline_viz::cluster::view_model::ClientResult;
 use faultline_viz::playback::PlaySegment;

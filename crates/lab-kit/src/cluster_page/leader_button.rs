@@ -1,6 +1,6 @@
 //! The button that crashes the leader of a live run, and then restarts it.
 
-use faultline_model::scenario::Action;
+use faultline_model::sim::scenario::Action;
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::cluster::actions::{UserAction, steps_until};
 use faultline_viz::cluster::view_model::NEVER;

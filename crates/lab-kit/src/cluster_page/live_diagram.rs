@@ -1,6 +1,6 @@
 //! The space-time diagram of a live run's last moments, with a lane for each client and server.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::layout::ClusterLayout;
 use faultline_viz::cluster::view_model::{Expression, MessageHop, Panel, Participant, ServerView, Speech, TimeSeries};
 use faultline_viz::shapes::{arrowhead, coord};

@@ -1,6 +1,6 @@
 //! The "This run" tab of a live run: a space-time diagram of the last moments, the guarantees and the log.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::term::with_terms;
 use faultline_ui::viewport::Viewport;
 use faultline_ui::widgets::{dynamic_text, hint, panel};

@@ -3,8 +3,8 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::text_field::InputValue;
 use faultline_viz::cluster::actions::UserActionKind;

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Applies a changed setting that starts a new live run, which takes over the faults of the old one.
 
-use faultline_model::scenario::Step;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Step;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_viz::cluster::actions::UserActionKind;
 

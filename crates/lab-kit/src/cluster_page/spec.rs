@@ -1,6 +1,6 @@
 //! The parts that a simulator lab supplies to its page.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::Html;
 
 use super::history_strip::{StripProps, history_strip};

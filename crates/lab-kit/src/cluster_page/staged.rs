@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_platform::{browser, embed};
 use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::cluster::canvas::Press;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::Step;
+use faultline_model::sim::scenario::Step;
 use faultline_platform::content::Exercise;
 use faultline_ui::memo::{Identity, MemoKey};
 use faultline_ui::widgets::{client_only, hint, panel, placeholder};

@@ -1,7 +1,7 @@
 //! The timeline of a live run, for the playback clock.
 
-use faultline_model::scenario::AT_MAX;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::AT_MAX;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::ClusterRun;
 use faultline_viz::playback::Timeline;
 

@@ -6,7 +6,7 @@
 use std::iter::once;
 
 use csv::Terminator;
-use faultline_model::placement::key_import::{ImportedKeys, Reader};
+use faultline_model::partitioning::placement::key_import::{ImportedKeys, Reader};
 use faultline_platform::file_import::delimited::write_rows;
 use faultline_platform::query::truncate;
 

@@ -9,8 +9,8 @@ use std::borrow::Cow;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_model::placement::key_import::{BadRow, Format, ImportedKeys, Reader};
-use faultline_model::placement::keys::BYTES_MAX;
+use faultline_model::partitioning::placement::key_import::{BadRow, Format, ImportedKeys, Reader};
+use faultline_model::partitioning::placement::keys::BYTES_MAX;
 use faultline_platform::browser;
 use faultline_platform::file_import::{self, Ambiguity, Decode, DecodeError, ImportBlocked, ImportOptions};
 use faultline_platform::format::format_thousands;

@@ -1,6 +1,6 @@
 //! The form for the user's own service: a sentence with blanks, and what follows from its numbers.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::number::Quantity;
 use faultline_ui::inline_input::InlineInput;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Playhead;
 use faultline_viz::shapes::{pressable_over, rect};
 use yew::prelude::*;

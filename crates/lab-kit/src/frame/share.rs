@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::{with_value, without_final_pause};
 use faultline_platform::route::Route;
 use faultline_platform::share_request::{ShareRequest, SharedRun};

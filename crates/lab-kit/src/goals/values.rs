@@ -3,8 +3,8 @@
 use std::num::{IntErrorKind, ParseIntError};
 use std::str::FromStr;
 
-use faultline_model::decimal::Decimal;
-use faultline_model::tick::Tick;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content;
 use faultline_platform::query::encode_query;
 

@@ -1,7 +1,7 @@
 //! Counters of what happens in a live run, by which its goals are judged.
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind, is_link_down};
 use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus, Participant};
 

@@ -1,7 +1,7 @@
 //! What the clients of a run saw, counted under the keys of `faultline report --json`.
 
-use faultline_model::checks::Property;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::checks::Property;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
 
 use crate::sim::client_stats::ClientStats;

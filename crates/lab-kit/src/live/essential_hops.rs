@@ -1,9 +1,9 @@
 //! The messages that a live picture of several systems has room for: those that carry or confirm a value.
 
-use faultline_model::history::Value;
-use faultline_model::protocol::Protocol;
 use faultline_model::protocols::{caspaxos, leaderless};
-use faultline_model::trace::Trace;
+use faultline_model::sim::history::Value;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::Trace;
 use faultline_viz::cluster::hops::message_hops;
 use faultline_viz::cluster::view_model::{MessageGlyph, MessageHop, ValueCard, ValueStyle};
 

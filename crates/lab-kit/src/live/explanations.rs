@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::ids::OpId;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::units::ids::OpId;
 use faultline_viz::cluster::clients::CompletedOp;
 use faultline_viz::cluster::view_model::ExplainResult;
 use faultline_viz::names::Names;

@@ -5,10 +5,10 @@
 
 use std::any::Any;
 
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::protocol::Protocol;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Recording, Trace};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::{Recording, Trace};
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 
 use super::LiveLab;
 use crate::sim::live_params::phases;

@@ -9,7 +9,7 @@
 //!                          per lab                               shared by all labs
 //! ```
 //!
-//! A live run is an ordinary simulator run with closed-loop clients ([`faultline_model::closed_loop`]). They are part
+//! A live run is an ordinary simulator run with closed-loop clients ([`faultline_model::sim::closed_loop`]). They are part
 //! of the simulation because their request times are not known in advance: each waits for a response before its next
 //! request, and a changed setting applies from the next request on. An injected fault is a timed step, and a changed
 //! setting is a timed change (`set=`). Both are in the URL, so a live run is as deterministic as any other and replays

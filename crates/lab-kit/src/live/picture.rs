@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
 use faultline_viz::cluster::canvas::{Canvas, OverlayContext, Staging};
 use faultline_viz::cluster::description::{SystemState, describe, describe_system};

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::closed_loop::{Request, RequestTarget, Round, RoundRequest};
-use faultline_model::tick::Tick;
+use faultline_model::sim::closed_loop::{Request, RequestTarget, Round, RoundRequest};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::view_model::{Panel, ServerView, TimeSeries, ValueCard, ValueStyle};
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_ui::viewport::Viewport;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind, describe_action};

@@ -1,6 +1,6 @@
 //! [`LiveRun`]: how a lab simulates its live run, and what can be measured in it.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::{AnyTrace, LiveViewModel};
 
 use super::counters::Counter;

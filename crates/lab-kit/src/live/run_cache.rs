@@ -7,7 +7,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind};
 use faultline_viz::cluster::instant::RunKind;
 use faultline_viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};

@@ -1,8 +1,8 @@
 //! Helpers for labs that run several systems side by side, with the same clients and user actions.
 
-use faultline_model::closed_loop::ReplicaSnapshot;
-use faultline_model::history::Value;
-use faultline_model::protocol::Protocol;
+use faultline_model::sim::closed_loop::ReplicaSnapshot;
+use faultline_model::sim::history::Value;
+use faultline_model::sim::protocol::Protocol;
 use faultline_viz::cluster::view_model::{ServerView, ValueCard, ValueStyle};
 
 /// Returns the view of a server that stores a single value, drawn in `style`.

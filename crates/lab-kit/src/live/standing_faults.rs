@@ -1,10 +1,10 @@
 //! The faults that a live run has at one time, without their history.
 
-use faultline_model::fault_state::FaultState;
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, Links, Step};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::fault_state::FaultState;
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{Action, Links, Step};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 /// Returns the fewest of `steps` that leave the same crashes, cuts, slowness and skew as those up to `at` do. Faults of
 /// servers from `n_servers` on are left out.
@@ -61,7 +61,7 @@ fn add_cuts(faults: &mut Vec<Action>, links: &Links, wanted: &FaultState, n_serv
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::scenario::{parse_steps, write_steps};
+    use faultline_model::sim::scenario::{parse_steps, write_steps};
 
     use super::*;
 

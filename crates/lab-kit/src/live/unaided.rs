@@ -1,6 +1,6 @@
 //! What a live run does if nobody touches it. A goal that it reaches leaves the student nothing to do.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::run_cache::user_actions;
 use super::{GoalContext, LiveLab};

@@ -1,6 +1,6 @@
 //! [`LiveWords`]: what a lab calls the parts of its live run.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::clients::{Summarise, summarise_ops};
 use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
 

@@ -1,6 +1,6 @@
 //! What the playhead does when a step, a question or another scene opens.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
 use faultline_viz::playback::{PlaySegment, Playhead};
 use yew::prelude::*;

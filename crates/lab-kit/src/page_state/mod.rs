@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use faultline_platform::embed;
 use faultline_platform::query::{self, QUERY_MAX, QueryWarning};

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::{Mode, PageState, Phase, scene};
 use crate::settings::setting::Config;

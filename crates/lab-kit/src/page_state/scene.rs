@@ -1,6 +1,6 @@
 //! Scenes as lab configurations: parsing them, their playhead, and whether a step's text is true of one.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Exercise, ExerciseScene};
 use faultline_platform::query::{encode_query, value_of};
 use faultline_platform::query_values::parse_duration_in;

@@ -3,8 +3,8 @@
 use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
 
-use faultline_model::scenario::Action as Fault;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action as Fault;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::OwnStory;
 use faultline_platform::navigation::use_site;
 use faultline_platform::{browser, embed};

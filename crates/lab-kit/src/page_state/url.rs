@@ -14,9 +14,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::placement::hash::hash_key;
-use faultline_model::prng::base32_id;
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::placement::hash::hash_key;
+use faultline_model::units::prng::base32_id;
+use faultline_model::units::tick::Tick;
 use faultline_platform::attachment;
 use faultline_platform::content::{Exercise, LabExercises};
 use faultline_platform::query::{self, DEFAULT_SCENE, Query, QueryParams, QueryWarning};

@@ -3,7 +3,7 @@
 //! `;` separates the parts, and `~` the tries of one part. `!` shows the working. A choice is its index, and a set its
 //! bitmask. The answers are marked again when the link is opened.
 
-use faultline_model::quorum_system::first;
+use faultline_model::protocols::quorum_system::first;
 use faultline_study::problem::marking::Attempt;
 use faultline_study::question::Response;
 

@@ -19,8 +19,8 @@ pub mod single_choice;
 mod summary;
 pub mod tiles;
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::prng::{self, SimRng};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::prng::{self, SimRng};
 use faultline_platform::query::{Query, QueryParams, QueryWarning, key_of, truncate};
 pub use faultline_study::problem::{Expected, Figure, Mistake, Part, Problem, SetQuestion, mistakes, names};
 use faultline_study::problem::{LETTERS, Level, NUMBER_MAX, ProblemKind};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;

@@ -1,6 +1,6 @@
 //! Parses a recording of a real system. `validation/recorder/recording.py` describes the format.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 /// What the clients of a real cluster saw in one scenario. They use only the key `x`.
 #[derive(Debug, Clone, PartialEq)]

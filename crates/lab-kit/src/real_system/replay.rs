@@ -4,13 +4,13 @@
 
 use std::rc::Rc;
 
-use faultline_model::checks::Property;
-use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
-use faultline_model::ids::{Endpoint, MessageId, OpId};
-use faultline_model::protocol::StoredValue;
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording, fingerprint, sentence};
+use faultline_model::analysis::checks::Property;
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording, fingerprint, sentence};
+use faultline_model::units::ids::{Endpoint, MessageId, OpId};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::captions::{event_caption, with_display_names};
 use faultline_viz::playback::Timeline;

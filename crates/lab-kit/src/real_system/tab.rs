@@ -1,6 +1,6 @@
 //! The section "On a real system", and the lines in the guide that connect a simulated run with a recording.
 
-use faultline_model::checks::Property;
+use faultline_model::analysis::checks::Property;
 use faultline_platform::{browser, embed};
 use faultline_ui::lazy::{Fetch, use_lazy_fn};
 use faultline_ui::lazy_view;

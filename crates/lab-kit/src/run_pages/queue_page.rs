@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::maths::confidence::Mean;
-use faultline_model::tick::Tick;
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::memo::{Identity, MemoKey};

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::memo::{Identity, MemoKey};
 use faultline_ui::widgets::{dynamic_text, panel};
 use faultline_viz::playback::trace_index::TraceIndex;

@@ -5,15 +5,15 @@
 use std::any::Any;
 use std::fmt::Write;
 
-use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
-use faultline_model::protocol::Protocol;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::raft::Raft;
 use faultline_model::protocols::single_leader::SingleLeader;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::Trace;
+use faultline_model::units::tick::Tick;
 use faultline_platform::navigation::Link;
 use faultline_platform::query;
 use faultline_platform::route::Route;
@@ -120,9 +120,9 @@ pub fn links(from: &str, runs: &[(&str, &[Operation])], until: Tick) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::consistency::History;
-    use faultline_model::scenario::parse_steps;
-    use faultline_model::world::{Setup, run};
+    use faultline_model::analysis::consistency::History;
+    use faultline_model::sim::scenario::parse_steps;
+    use faultline_model::sim::world::{Setup, run};
     use faultline_platform::query::QueryParams;
 
     use super::*;

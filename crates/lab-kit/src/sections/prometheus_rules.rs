@@ -6,8 +6,8 @@
 
 use std::fmt::Write;
 
-use faultline_model::alerting::{AlertRule, PERIOD, RULES, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::alerting::{AlertRule, PERIOD, RULES, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::from_millionths;
 
 /// File name for the download.

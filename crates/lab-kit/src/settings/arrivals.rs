@@ -1,8 +1,8 @@
 //! The arrival rate that a user enters in the queueing labs: a number with up to two decimals, per second or per minute.
 
-use faultline_model::decimal::Decimal;
-use faultline_model::queueing::ArrivalRate;
-use faultline_model::tick::Tick;
+use faultline_model::topics::queueing::ArrivalRate;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::parse_integer;
 

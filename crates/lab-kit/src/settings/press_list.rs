@@ -1,6 +1,6 @@
 //! A list of timed presses as the value of a setting: `do=2s stall;6s resume`.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::from_millionths;
 use faultline_platform::query::truncate;
 

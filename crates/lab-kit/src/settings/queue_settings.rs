@@ -1,8 +1,8 @@
 //! The settings that the queueing labs share: the arrival rate, and the mean and distribution of service times.
 
-use faultline_model::maths::capacity::{Fleet, Service};
-use faultline_model::queueing::ServiceTimeDist;
-use faultline_model::tick::Tick;
+use faultline_model::topics::capacity::{Fleet, Service};
+use faultline_model::topics::queueing::ServiceTimeDist;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::Choices;
 
 use super::arrivals::{Arrivals, ArrivalsSetting};

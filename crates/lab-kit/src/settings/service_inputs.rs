@@ -7,8 +7,8 @@
 //!
 //! All such labs accept `load`, `servers`, `work` and `timeout` in URLs (see [`apply_key_aliases`]).
 
-use faultline_model::maths::capacity::Fleet;
-use faultline_model::tick::Tick;
+use faultline_model::topics::capacity::Fleet;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::format_thousands;
 use faultline_platform::query::QueryParams;
 

@@ -11,8 +11,8 @@
 //! Defaults come from the configuration's `Default`. A query string holds only the values that differ from them, in
 //! table order. Parsing a row may change later ones: fewer replicas mean smaller quorums.
 
-use faultline_model::decimal::Decimal;
-use faultline_model::tick::Tick;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::number::Quantity;
 use faultline_platform::permalink::versioned_fingerprint;
 use faultline_platform::query::{self, QueryParams, QueryWarning};

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_model::checks::Property;
-use faultline_model::checks::availability::{RequestCounts, request_counts};
-use faultline_model::history::{Operation, Outcome};
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
-use faultline_model::world::{Run, Setup, run};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::checks::availability::{RequestCounts, request_counts};
+use faultline_model::sim::history::{Operation, Outcome};
+use faultline_model::sim::world::{Run, Setup, run};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use super::Experiment;
 use super::conflicts::{CausalProtocol, Causality, Conflict};

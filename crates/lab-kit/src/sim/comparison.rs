@@ -1,6 +1,6 @@
 //! Panels that compare systems side by side: client results, conflicting writes and verdicts.
 
-use faultline_model::history::Operation;
+use faultline_model::sim::history::Operation;
 use faultline_ui::table::{Row, table, text};
 use faultline_ui::widgets::{hint, panel};
 use faultline_viz::playback::Playhead;

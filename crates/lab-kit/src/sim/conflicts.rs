@@ -13,11 +13,11 @@
 //!
 //! Writes after the first [`WRITES_MAX`] of a run are ignored.
 
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::ids::{Endpoint, OpId, ShortStr};
-use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::{caspaxos, leaderless, multi_leader, single_leader};
-use faultline_model::trace::{EventKind, Payload, Trace};
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::sim::protocol::{Protocol, StoredValue};
+use faultline_model::sim::trace::{EventKind, Payload, Trace};
+use faultline_model::units::ids::{Endpoint, OpId, ShortStr};
 use faultline_viz::narration::NarratedProtocol;
 
 /// The number of writes tracked per run.

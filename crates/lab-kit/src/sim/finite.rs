@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_model::checks::Property;
-use faultline_model::explain::{self, AnomalyKind, RunFacts};
-use faultline_model::history::{Command, Value};
-use faultline_model::ids::OpId;
-use faultline_model::protocol::StoredValue;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::explain::{self, AnomalyKind, RunFacts};
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind};
 use faultline_viz::cluster::canvas::{Canvas, Overlay};

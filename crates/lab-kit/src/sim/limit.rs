@@ -1,7 +1,7 @@
 //! The limits at which a run takes no more presses, because a link could not hold them.
 
-use faultline_model::scenario::{AT_MAX, STEPS_MAX};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{AT_MAX, STEPS_MAX};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::QUERY_MAX;
 
 use super::live_params::CHANGES_MAX;

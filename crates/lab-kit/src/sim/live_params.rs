@@ -8,7 +8,7 @@
 
 use std::borrow::Cow;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::parse_duration_in;
 
@@ -16,9 +16,9 @@ use super::scenario::SimConfig;
 use crate::settings::setting::{Control, Setting, SettingValue, state_row};
 
 /// The end of a live run: the latest time that a step may have.
-const END: Tick = faultline_model::scenario::AT_MAX;
+const END: Tick = faultline_model::sim::scenario::AT_MAX;
 /// Maximum number of setting changes.
-pub const CHANGES_MAX: usize = faultline_model::scenario::STEPS_MAX;
+pub const CHANGES_MAX: usize = faultline_model::sim::scenario::STEPS_MAX;
 
 /// The live-mode part of a scenario.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -25,16 +25,16 @@ pub mod violations;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use faultline_model::checks::{
+use faultline_model::analysis::checks::{
     Finding, Property, Reason, Verdict, Violation, ViolationKind, WriteOrder, acked_write_lost, check_with_awaited,
 };
-use faultline_model::history::Command;
-use faultline_model::ids::OpId;
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::protocol::{Origin, Protocol, StoredValue};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
-use faultline_model::world::{Run, Setup, run, run_until};
+use faultline_model::sim::history::Command;
+use faultline_model::sim::protocol::{Origin, Protocol, StoredValue};
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::{Run, Setup, run, run_until};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 use faultline_viz::narrated::Narrated;
 use faultline_viz::narration::NarratedProtocol;

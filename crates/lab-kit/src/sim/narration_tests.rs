@@ -1,11 +1,11 @@
 //! The sentences of simulated runs.
 
-use faultline_model::history::Value;
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Leaderless, Note};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::history::Value;
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::captions::event_caption;
 use faultline_viz::narration::NarratedNote;

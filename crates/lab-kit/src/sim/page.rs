@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_ui::memo::{Memo, MemoKey};
 use faultline_ui::widgets::placeholder;
 use faultline_viz::cluster::view_model::ClusterRun;

@@ -1,10 +1,10 @@
 //! Helpers shared by the replay pages of simulator labs: verdict lines, stored values and forking at the playhead.
 
-use faultline_model::checks::availability::{RequestCounts, request_counts};
-use faultline_model::checks::{Finding, Property, Verdict};
-use faultline_model::protocol::StoredValue;
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::checks::availability::{RequestCounts, request_counts};
+use faultline_model::analysis::checks::{Finding, Property, Verdict};
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::tick::Tick;
 use faultline_viz::captions::request_name;
 use faultline_viz::cluster::recorded::{Holding, Holdings};
 use faultline_viz::names::Names;

@@ -1,8 +1,8 @@
 //! Helpers for the labs that replay a finite run, to draw what its trace does not record.
 
-use faultline_model::history::Operation;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 
 /// Returns the times at which a server may have changed: the start, and each time with an event.
 pub fn change_times(recording: &dyn Recording) -> impl Iterator<Item = Tick> {

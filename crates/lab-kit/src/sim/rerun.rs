@@ -1,11 +1,11 @@
 //! The reruns of a simulator lab's scenario, for "Why?".
 
-use faultline_model::explain::{is_fault, without_fault};
-use faultline_model::fault_state::FaultState;
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{AT_MAX, Action, HoldTarget, Links, Step, ms};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{is_fault, without_fault};
+use faultline_model::analysis::fault_state::FaultState;
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{AT_MAX, Action, HoldTarget, Links, Step, ms};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::join_words;
 use faultline_viz::names::Names;
 

@@ -1,7 +1,7 @@
 //! The settings that every simulator lab has: seed, steps and playhead, and their URL parameters.
 
-use faultline_model::scenario::{Action, Step, parse_steps, write_steps};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step, parse_steps, write_steps};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{parse_duration_in, parse_seed, step_error_message};
 
 use super::live_params::LiveParams;

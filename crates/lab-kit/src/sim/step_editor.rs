@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::{AT_MAX, Action, HoldTarget, STEPS_MAX, Step, StepError, ms, parse_steps, write_steps};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{
+    AT_MAX, Action, HoldTarget, STEPS_MAX, Step, StepError, ms, parse_steps, write_steps,
+};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 use faultline_ui::text_field::{InputValue, TextField, Validator};
 use faultline_ui::widgets::{fold, message};
@@ -141,7 +143,7 @@ fn error_list(errors: &[String]) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::scenario::write_steps;
+    use faultline_model::sim::scenario::write_steps;
 
     use super::*;
 

@@ -1,13 +1,13 @@
 //! UI strings shared by the simulator labs, and the text report of a run.
 
-use faultline_model::checks::availability::{RequestCounts, request_counts};
-use faultline_model::checks::{Finding, Property, Verdict};
-use faultline_model::history::{Command, Operation, Outcome, ReadValue, Value};
-use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocol::StoredValue;
-use faultline_model::scenario::{Step, ms};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::analysis::checks::availability::{RequestCounts, request_counts};
+use faultline_model::analysis::checks::{Finding, Property, Verdict};
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue, Value};
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::sim::scenario::{Step, ms};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::{Endpoint, OpId};
+use faultline_model::units::tick::Tick;
 use faultline_viz::captions::request_name;
 use faultline_viz::names::Names;
 

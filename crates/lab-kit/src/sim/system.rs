@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::protocol::StoredValue;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::units::tick::Tick;
 use faultline_viz::message_style::MessageStyle;
 use faultline_viz::playback::trace_index::TraceIndex;
 

@@ -1,9 +1,9 @@
 //! Sentences for the checkers' findings: `Ben’s read of x at 41 ms saw 1, though Ana’s write of x=2 was done at 27 ms`.
 
-use faultline_model::checks::{Reason, Violation, ViolationKind};
-use faultline_model::history::{Operation, Value};
-use faultline_model::scenario::ms;
-use faultline_model::trace::Recording;
+use faultline_model::analysis::checks::{Reason, Violation, ViolationKind};
+use faultline_model::sim::history::{Operation, Value};
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::trace::Recording;
 use faultline_viz::captions::request_name;
 use faultline_viz::names::Names;
 use faultline_viz::narrated::outcome_text;
@@ -116,10 +116,10 @@ pub fn all_of<'a>(values: impl IntoIterator<Item = &'a Value>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::checks::Property;
+    use faultline_model::analysis::checks::Property;
     use faultline_model::protocols::leaderless::Leaderless;
-    use faultline_model::scenario::parse_steps;
-    use faultline_model::world::Setup;
+    use faultline_model::sim::scenario::parse_steps;
+    use faultline_model::sim::world::Setup;
 
     use super::*;
     use crate::sim::Experiment;

@@ -1,8 +1,8 @@
 //! The rules, remedies and theorems about conflicting writes, for the labs in which several servers accept them.
 
-use faultline_model::explain::{AnomalyKind, Replacement};
-use faultline_model::history::{Command, Value};
+use faultline_model::analysis::explain::{AnomalyKind, Replacement};
 use faultline_model::protocols::versions::Conflicts;
+use faultline_model::sim::history::{Command, Value};
 
 use super::lab::{Case, Remedy};
 

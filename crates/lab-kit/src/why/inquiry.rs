@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Moment, RunFacts};
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Moment, RunFacts};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::capitalised;
 use faultline_viz::cluster::spotlight::Spotlight;
 use faultline_viz::wording::Wording;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Anomaly, Fact, Moment, Replacement, RunFacts};
-use faultline_model::history::{Command, Operation};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, Fact, Moment, Replacement, RunFacts};
+use faultline_model::sim::history::{Command, Operation};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::Term;
 use faultline_viz::cluster::view_model::LiveViewModel;
 use faultline_viz::names::Names;

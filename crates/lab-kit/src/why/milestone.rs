@@ -1,6 +1,6 @@
 //! A lab's own events, such as a new leader, at which Play pauses although nothing has gone wrong.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::Term;
 
 /// An event that a lab is about.

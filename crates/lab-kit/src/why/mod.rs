@@ -6,7 +6,7 @@
 //!                                                       └────────Undo─────────┘
 //! ```
 //!
-//! The facts are those of [`faultline_model::explain`], and [`faultline_viz::wording`] has their sentences. A lab implements
+//! The facts are those of [`faultline_model::analysis::explain`], and [`faultline_viz::wording`] has their sentences. A lab implements
 //! [`Explained`], which proposes the changes. Its page calls [`use_why`], and hands the result to the frame.
 //! All the rest loads with the lab's tabs.
 

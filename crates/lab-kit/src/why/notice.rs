@@ -1,7 +1,7 @@
 //! The anomalies that Play names, and those at which it pauses.
 
-use faultline_model::explain::{Anomaly, AnomalyKind};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind};
+use faultline_model::units::tick::Tick;
 
 /// An anomaly that Play names until the next move or notice.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -59,9 +59,9 @@ pub fn latest_failure(notice: Notice, systems: &[&[Anomaly]], now: Tick) -> Noti
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::explain::RunFacts;
+    use faultline_model::analysis::explain::RunFacts;
     use faultline_model::protocols::leaderless::Leaderless;
-    use faultline_model::world::Setup;
+    use faultline_model::sim::world::Setup;
 
     use super::*;
 

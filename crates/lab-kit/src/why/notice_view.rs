@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use faultline_model::explain::Anomaly;
+use faultline_model::analysis::explain::Anomaly;
 use faultline_platform::browser;
 use faultline_platform::format::capitalised;
 use faultline_ui::term::with_terms;

@@ -1,6 +1,6 @@
 //! Chooses the settings to offer against a failure, from all that were tried.
 
-use faultline_model::explain::{Outcome, Verdict};
+use faultline_model::analysis::explain::{Outcome, Verdict};
 
 use super::reruns::{Change, SETTINGS_MAX};
 

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::{Query, key_of};
 use faultline_viz::cluster::history_chart::Aside;
 use faultline_viz::playback::PlaySegment;

@@ -4,9 +4,9 @@ use std::any::Any;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_ui::widgets::placeholder;
 use faultline_viz::cluster::history_chart::Aside;
 use faultline_viz::cluster::spotlight::Spotlight;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::Findings;
+use faultline_model::analysis::explain::Findings;
 use faultline_platform::browser;
 use faultline_platform::jobs::use_job;
 use faultline_ui::memo::Identity;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Findings, Trial, Variation};
+use faultline_model::analysis::explain::{Findings, Trial, Variation};
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::cluster::clients::marks_of_client;

@@ -1,9 +1,9 @@
 //! What a change costs in the run that it was tried in.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Miss, Reason, RunFacts};
-use faultline_model::history::Operation;
-use faultline_model::ids::Endpoint;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, Miss, Reason, RunFacts};
+use faultline_model::sim::history::Operation;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::join_words;
 use faultline_viz::wording::{Wording, agreeing};
 

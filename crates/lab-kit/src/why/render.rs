@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_platform::embed;
 use faultline_viz::playback::Playhead;
 use faultline_viz::wording::Narrate;

@@ -1,10 +1,12 @@
 //! The explanations of a whole run, for `faultline report --why`.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Candidate, Findings, RunFacts, Trial, Variation, Verdict};
-use faultline_model::history::{Command, Value};
+use faultline_model::analysis::explain::{
+    Anomaly, AnomalyKind, Candidate, Findings, RunFacts, Trial, Variation, Verdict,
+};
 use faultline_model::job;
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_platform::format::capitalised;
 use faultline_platform::query::decode_query;

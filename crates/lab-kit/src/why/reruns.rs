@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{
+use faultline_model::analysis::explain::{
     Anomaly, AnomalyKind, Candidate, Cause, Findings, Observation, Outcome, Trial, Trials, Variation, Verdict,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 
 use super::lab::{Case, Explained, Fault, Remedy};

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::explain::{Anomaly, RunFacts, Trial, Variation};
-use faultline_model::history::Operation;
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, RunFacts, Trial, Variation};
+use faultline_model::sim::history::Operation;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use super::lab::{Case, Explained};
 

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_model::ids::OpId;
+use faultline_model::units::ids::OpId;
 use faultline_ui::memo::Identity;
 use faultline_viz::playback::Playhead;
 use yew::Callback;

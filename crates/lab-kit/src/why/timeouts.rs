@@ -1,8 +1,8 @@
 //! The remedies for a timeout that several labs share.
 
-use faultline_model::maths::latency::{Latency, Leg};
-use faultline_model::scenario::{Action, Step, ms};
-use faultline_model::tick::Tick;
+use faultline_model::sim::latency::{Latency, Leg};
+use faultline_model::sim::scenario::{Action, Step, ms};
+use faultline_model::units::tick::Tick;
 
 use super::lab::Remedy;
 

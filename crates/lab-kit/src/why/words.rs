@@ -1,7 +1,7 @@
 //! The sentences about changes: what each one teaches, and the faults to blame.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Cause, Findings, N_TIMINGS, Trial, Variation, Verdict};
-use faultline_model::ids::Endpoint;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Cause, Findings, N_TIMINGS, Trial, Variation, Verdict};
+use faultline_model::units::ids::Endpoint;
 use faultline_platform::format::{capitalised, join_words};
 use faultline_viz::names::Names;
 use faultline_viz::wording::Wording;

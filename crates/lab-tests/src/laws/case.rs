@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use faultline_lab_kit::descriptor::LabSpec;
-use faultline_model::scenario::{Action, Step, parse_steps};
-use faultline_model::tick::parse_duration;
+use faultline_model::sim::scenario::{Action, Step, parse_steps};
+use faultline_model::units::tick::parse_duration;
 
 use super::requests::{self, Request};
 use crate::live::LiveControls;

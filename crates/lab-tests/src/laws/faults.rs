@@ -1,8 +1,8 @@
 //! Random faults and requests, in the notation of `do=`.
 
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::prng::SimRng;
-use faultline_model::store::node_name;
+use faultline_model::partitioning::store::node_name;
+use faultline_model::units::prng::SimRng;
 use rand::RngExt;
 use rand::seq::SliceRandom;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use faultline_lab_kit::settings::setting::{Config, Control, Setting};
-use faultline_model::prng::{SimRng, stream};
+use faultline_model::units::prng::{SimRng, stream};
 use faultline_platform::content;
 use faultline_platform::number::Quantity;
 use faultline_platform::query::encode_query;
@@ -161,6 +161,6 @@ fn round_trips(rng: &mut SimRng) -> String {
 fn sets(rng: &mut SimRng) -> String {
     let n_sets = rng.random_range(1..=4);
     let sets: Vec<String> =
-        (0..n_sets).map(|_| faultline_model::quorum_system::letters(rng.random_range(1..32))).collect();
+        (0..n_sets).map(|_| faultline_model::protocols::quorum_system::letters(rng.random_range(1..32))).collect();
     sets.join(" | ")
 }

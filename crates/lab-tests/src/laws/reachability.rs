@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, Step};
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::ids::Endpoint;
 
 use super::requests::Request;
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::history::Operation;
-use faultline_model::protocol::Protocol;
 use faultline_model::protocols::{caspaxos, leaderless, multi_leader, raft, single_leader};
-use faultline_model::tick::{Tick, parse_duration};
-use faultline_model::trace::Trace;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::Trace;
+use faultline_model::units::tick::{Tick, parse_duration};
 use faultline_viz::cluster::view_model::AnyTrace;
 
 #[derive(Clone)]

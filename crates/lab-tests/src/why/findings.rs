@@ -1,8 +1,8 @@
 //! Runs that were once explained falsely, with what their explanations must say.
 
 use faultline_lab_kit::why::{ChangeReport, Explained, Explanation, explain_query};
-use faultline_model::explain::AnomalyKind::FailedWrite;
-use faultline_model::explain::{AnomalyKind, Verdict};
+use faultline_model::analysis::explain::AnomalyKind::FailedWrite;
+use faultline_model::analysis::explain::{AnomalyKind, Verdict};
 use faultline_platform::query::encode_query;
 
 /// Returns the explanation of the first anomaly of a kind. `query` is not encoded.

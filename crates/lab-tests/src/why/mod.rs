@@ -12,11 +12,11 @@ use faultline_lab_kit::live::LiveLab;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Explained, Question, Subject, explain_query, inquire};
-use faultline_model::checks::{WriteOrder, monotonic_reads, stale_read};
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Needs, RunFacts, Verdict};
-use faultline_model::history::Command;
-use faultline_model::ids::OpId;
-use faultline_model::prng;
+use faultline_model::analysis::checks::{WriteOrder, monotonic_reads, stale_read};
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, Needs, RunFacts, Verdict};
+use faultline_model::sim::history::Command;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::prng;
 use faultline_platform::query::encode_query;
 
 use crate::laws::faults;

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use faultline_lab_kit::why::{Inquiry, InquiryStep};
-use faultline_model::explain::{
+use faultline_model::analysis::explain::{
     Anomaly, AnomalyKind, Fact, Miss, Moment, Needs, Reason, Replacement, Replies, Shortfall,
 };
-use faultline_model::history::{Command, Operation, Outcome};
-use faultline_model::ids::OpId;
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
-use faultline_model::trace::DeliveryStatus;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::history::{Command, Operation, Outcome};
+use faultline_model::sim::trace::DeliveryStatus;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use super::raw::{Message, RawRun, Span};
 

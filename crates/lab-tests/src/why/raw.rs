@@ -3,14 +3,14 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::network::for_each_link;
-use faultline_model::protocol::Protocol;
+use faultline_model::partitioning::store::{Hop, StoreRun};
 use faultline_model::protocols::{caspaxos, leaderless, multi_leader, raft, single_leader};
-use faultline_model::scenario::{Action, Links};
-use faultline_model::store::{Hop, StoreRun};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, Recording, Trace};
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::scenario::{Action, Links};
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, Recording, Trace};
+use faultline_model::units::ids::{Endpoint, MessageId};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::AnyTrace;
 
 const FOR_EVER: Tick = Tick(u64::MAX);

@@ -9,9 +9,9 @@ use faultline_lab_kit::live::LiveLab;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Explained, Explanation, Question, Subject, explain_query, inquire};
-use faultline_model::prng::{SimRng, stream};
-use faultline_model::scenario::{Action, Step, parse_steps, write_steps};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step, parse_steps, write_steps};
+use faultline_model::units::prng::{SimRng, stream};
+use faultline_model::units::tick::Tick;
 use rand::RngExt;
 
 use super::moments::{Claims, Judgement};

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_lab_kit::why::{ChangeReport, Explained, Explanation, explain_query};
-use faultline_model::explain::{Anomaly, AnomalyKind, N_TIMINGS, RunFacts, Verdict};
-use faultline_model::history::Operation;
-use faultline_model::prng::{SimRng, stream};
-use faultline_model::scenario::ms;
-use faultline_model::store::node_name;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, N_TIMINGS, RunFacts, Verdict};
+use faultline_model::partitioning::store::node_name;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::prng::{SimRng, stream};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 use rand::RngExt;
 

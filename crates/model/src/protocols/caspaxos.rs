@@ -31,12 +31,12 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::{Command, Outcome, ReadValue, Value};
-use crate::ids::{CLIENTS_MAX, OpId, ShortStr};
-use crate::maths::latency::Leg;
-use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
-use crate::tick::Tick;
-use crate::version::VersionVector;
+use crate::protocols::version::VersionVector;
+use crate::sim::history::{Command, Outcome, ReadValue, Value};
+use crate::sim::latency::Leg;
+use crate::sim::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::units::ids::{CLIENTS_MAX, OpId, ShortStr};
+use crate::units::tick::Tick;
 
 /// CASPaxos configuration. Every replica is an acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@
 //!
 //! Counters with different base writes cannot be merged.
 
-use crate::version::Dot;
+use crate::protocols::version::Dot;
 
 /// Maximum number of leaders that update a counter.
 const LEADERS_MAX: usize = 3;

@@ -6,9 +6,9 @@
 use std::fmt;
 
 use super::versions::Version;
-use crate::ids::OpId;
-use crate::tick::Tick;
-use crate::version::Stamp;
+use crate::protocols::version::Stamp;
+use crate::units::ids::OpId;
+use crate::units::tick::Tick;
 
 /// A replica's decision to keep one write and discard another, although the first had not seen the second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! Replication, consensus and membership protocols, each implementing [`Protocol`](crate::protocol::Protocol) and
+//! Replication, consensus and membership protocols, each implementing [`Protocol`](crate::sim::protocol::Protocol) and
 //! documented in its own module.
 
 pub mod caspaxos;
@@ -7,6 +7,8 @@ pub(crate) mod discards;
 pub mod leaderless;
 pub mod membership;
 pub mod multi_leader;
+pub mod quorum_system;
 pub mod raft;
 pub mod single_leader;
+pub mod version;
 pub mod versions;

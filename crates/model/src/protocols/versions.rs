@@ -3,16 +3,16 @@
 //! - *Last write wins*: the later timestamp wins, regardless of causality. One of two concurrent writes is lost
 //!   although both were acknowledged, and a writer with a slow clock loses to values that it had already read.
 //! - *Siblings*: a version is superseded by one whose writer had seen it, and concurrent versions are all kept. The
-//!   whole set is replicated together, as dotted version vectors require (see [`crate::version`]).
+//!   whole set is replicated together, as dotted version vectors require (see [`crate::protocols::version`]).
 //! - *Merge*: like siblings, but readers get the union if all siblings are sets.
 
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::{ReadValue, Value};
-use crate::ids::OpId;
 use crate::protocols::counter_crdt::CounterCrdt;
-use crate::version::{Dot, Stamp, VersionVector};
+use crate::protocols::version::{Dot, Stamp, VersionVector};
+use crate::sim::history::{ReadValue, Value};
+use crate::units::ids::OpId;
 
 /// The conflict resolution strategy for concurrent writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::block_diagram::{Block, Diagram, Name, Spec};
-use faultline_model::decimal::Decimal;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::block_diagram::{Block, Diagram, Name, Spec};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::{Period, Tick};
 use proptest::prelude::*;
 
 /// Parses a component name that is known to be valid.

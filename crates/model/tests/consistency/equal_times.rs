@@ -1,6 +1,6 @@
 //! Histories whose clock is so coarse that many times are equal.
 
-use faultline_model::consistency::{
+use faultline_model::analysis::consistency::{
     Evidence, FULL_BUDGET, History, Model, Obstacle, QUICK_BUDGET, Record, Verdict, assess,
 };
 
@@ -15,7 +15,7 @@ fn rounded(history: &History, step: u32) -> History {
 
 /// Reads the history as an importer does, from times that are too large to keep.
 fn imported(history: &History) -> History {
-    let record = |op: &faultline_model::consistency::Op| {
+    let record = |op: &faultline_model::analysis::consistency::Op| {
         let [start, end] = [op.start, op.end].map(|tick| (2_000_000_000 + tick).into());
         Record { client: history.clients[op.client].clone(), op: op.clone(), start, end }
     };

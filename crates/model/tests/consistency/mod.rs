@@ -5,13 +5,13 @@ mod oracle;
 mod spellings;
 
 use expect_test::expect;
-use faultline_model::consistency::generate::long_history;
-use faultline_model::consistency::{
+use faultline_model::analysis::consistency::generate::long_history;
+use faultline_model::analysis::consistency::{
     Assessment, Completion, Evidence, FULL_BUDGET, History, LongCheck, Model, OPEN_MAX, Obstacle, Op, OpKind,
     POINTS_PER_TICK, QUICK_BUDGET, Time, Verdict, assess,
 };
 use faultline_model::job::{self, Job};
-use faultline_model::prng::{self, between, pick};
+use faultline_model::units::prng::{self, between, pick};
 
 fn parse(text: &str) -> History {
     text.parse().unwrap_or_else(|error| panic!("{text}: {error}"))

@@ -1,7 +1,7 @@
 //! A brute-force checker, written from the definitions of the six models. It shares no code with the real one: it tries
 //! every subset of the optional operations, every choice of sources and every permutation.
 
-use faultline_model::consistency::{Completion, History, Model, Op, OpKind};
+use faultline_model::analysis::consistency::{Completion, History, Model, Op, OpKind};
 
 /// A history in which some operations are relaxed, and the optional ones that take effect have been chosen.
 struct Case<'a> {

@@ -1,7 +1,7 @@
 //! Histories as textbooks write them.
 
 use expect_test::expect;
-use faultline_model::consistency::{History, Model, QUICK_BUDGET, assess};
+use faultline_model::analysis::consistency::{History, Model, QUICK_BUDGET, assess};
 use proptest::prelude::*;
 
 use super::parse;

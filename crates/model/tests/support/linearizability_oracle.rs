@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_model::history::{Command, Operation, Outcome, ReadValue};
-use faultline_model::ids::ShortStr;
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue};
+use faultline_model::units::ids::ShortStr;
 
 /// Returns whether the history is linearizable. Supports at most 60 operations per key.
 pub fn is_linearizable(history: &[Operation]) -> bool {
@@ -48,6 +48,6 @@ fn has_order(all: &[&Operation], done: u64, register: Option<&ReadValue>, tried:
 }
 
 /// Returns the response time of an operation with a definite outcome.
-fn end(operation: &Operation) -> Option<faultline_model::tick::Tick> {
+fn end(operation: &Operation) -> Option<faultline_model::units::tick::Tick> {
     operation.returned.filter(|_| operation.outcome.is_answer())
 }

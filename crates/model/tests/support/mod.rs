@@ -14,18 +14,18 @@ pub mod strategies;
 use std::fmt::{Debug, Write};
 use std::str::FromStr;
 
-use faultline_model::maths::latency::Latency;
-use faultline_model::network::Sites;
-use faultline_model::protocol::{Protocol, StoredValue};
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
 use faultline_model::protocols::multi_leader::{MultiLeader, Topology};
 use faultline_model::protocols::raft::{Raft, SafetyRule, SafetyRules};
 use faultline_model::protocols::single_leader::{Apply, Failover, Reads, SingleLeader};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::{Tick, parse_duration};
-use faultline_model::trace::Recording;
-use faultline_model::world::{Routing, Run, Setup, Simulator, TIME_MAX, run, run_until};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::Sites;
+use faultline_model::sim::protocol::{Protocol, StoredValue};
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::{Routing, Run, Setup, Simulator, TIME_MAX, run, run_until};
+use faultline_model::units::tick::{Tick, parse_duration};
 
 const CONFLICTS: [Conflicts; 3] = [Conflicts::LastWriteWins, Conflicts::Siblings, Conflicts::Merge];
 

@@ -3,7 +3,7 @@
 //! A list in the format that the placement lab documents goes straight to the lab's parser. For any other table, the
 //! user sees a preview of each column and picks the one with the keys.
 
-use faultline_model::placement::key_import::{Format, Layout, NUMBERS};
+use faultline_model::partitioning::placement::key_import::{Format, Layout, NUMBERS};
 
 use super::delimited::{Precedence, Row, Rows, find_separator};
 use super::{Ambiguity, ImportBlocked, ImportOptions, encoding};
@@ -131,7 +131,7 @@ fn is_number(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::placement::key_import::Reader;
+    use faultline_model::partitioning::placement::key_import::Reader;
 
     use super::*;
 

@@ -13,7 +13,7 @@
 
 mod numeral;
 
-use faultline_model::decimal::Decimal;
+use faultline_model::units::decimal::Decimal;
 
 pub use self::numeral::{Number, Numeral, is_ambiguous, ratio};
 
@@ -210,7 +210,7 @@ fn percent(text: &str, is_availability: bool) -> Option<Decimal> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::tick::Tick;
+    use faultline_model::units::tick::Tick;
     use proptest::prelude::*;
 
     use super::Quantity::{Availability, Custom, Duration, Integer, Percent, Rate};

@@ -6,7 +6,7 @@
 //!
 //! `1,500` and `1.500` have two readings. The caller knows the quantity, so it picks one or asks.
 
-use faultline_model::decimal::{DIGITS_MAX, Decimal};
+use faultline_model::units::decimal::{DIGITS_MAX, Decimal};
 
 /// Maximum magnitude of the exponent.
 const EXPONENT_MAX: i32 = 24;

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use faultline_model::history::{Command, Outcome, ReadValue, Value};
-use faultline_model::ids::{OpId, ShortStr};
-use faultline_model::protocol::{Answer, Request, StoredValue};
-use faultline_model::version::VersionVector;
+use faultline_model::protocols::version::VersionVector;
+use faultline_model::sim::history::{Command, Outcome, ReadValue, Value};
+use faultline_model::sim::protocol::{Answer, Request, StoredValue};
+use faultline_model::units::ids::{OpId, ShortStr};
 
 /// A server's stored copy of a value.
 #[derive(Clone, Debug, PartialEq)]

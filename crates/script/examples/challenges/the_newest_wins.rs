@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::cluster::Cluster;
-use faultline_model::ids::ShortStr;
-use faultline_model::maths::latency::Leg;
-use faultline_model::protocol::{StoredValue, Outbox, Protocol, Request};
-use faultline_model::tick::Tick;
+use faultline_model::sim::cluster::Cluster;
+use faultline_model::units::ids::ShortStr;
+use faultline_model::sim::latency::Leg;
+use faultline_model::sim::protocol::{StoredValue, Outbox, Protocol, Request};
+use faultline_model::units::tick::Tick;
 use faultline_script::challenges::Checkable;
 
 use crate::kit::{Copy, found, saved, written};

@@ -1,6 +1,6 @@
 //! The challenges' texts, programs and scenarios.
 
-use faultline_model::checks::Property;
+use faultline_model::analysis::checks::Property;
 
 use super::{Challenge, FinalReads, GUARANTEES, N_SERVERS, Writers};
 use crate::random_runs::RandomAction::*;

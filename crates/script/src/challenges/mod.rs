@@ -10,14 +10,14 @@ mod catalogue;
 
 use std::fmt::{self, Debug};
 
-use faultline_model::checks::Property;
-use faultline_model::cluster::{Cluster, SetupError};
-use faultline_model::ids::OpId;
+use faultline_model::analysis::checks::Property;
 use faultline_model::job;
 use faultline_model::protocols::raft::Raft;
-use faultline_model::scenario::{Step, parse_steps, write_steps};
-use faultline_model::tick::Tick;
-use faultline_model::world::{Run, Setup};
+use faultline_model::sim::cluster::{Cluster, SetupError};
+use faultline_model::sim::scenario::{Step, parse_steps, write_steps};
+use faultline_model::sim::world::{Run, Setup};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 pub use self::catalogue::CHALLENGES;
 use crate::error::ScriptError;

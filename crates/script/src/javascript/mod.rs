@@ -25,12 +25,12 @@ use std::cell::OnceCell;
 use std::fmt;
 use std::rc::Rc;
 
-use faultline_model::cluster::Cluster;
-use faultline_model::history::{Command, Outcome, ReadValue, Value};
-use faultline_model::ids::OpId;
-use faultline_model::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
-use faultline_model::tick::Tick;
-use faultline_model::version::VersionVector;
+use faultline_model::protocols::version::VersionVector;
+use faultline_model::sim::cluster::Cluster;
+use faultline_model::sim::history::{Command, Outcome, ReadValue, Value};
+use faultline_model::sim::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use crate::challenges::{Challenge, Checkable, Writers};
 use crate::error::ScriptError;

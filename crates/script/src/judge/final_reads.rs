@@ -1,9 +1,9 @@
 //! The reads with which the judge ends a run, to observe what the servers have stored.
 
-use faultline_model::history::{Command, Operation};
-use faultline_model::ids::ShortStr;
-use faultline_model::scenario::{AT_MAX, Action, ClientRequest, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation};
+use faultline_model::sim::scenario::{AT_MAX, Action, ClientRequest, Step};
+use faultline_model::units::ids::ShortStr;
+use faultline_model::units::tick::Tick;
 
 use crate::challenges::{Challenge, FinalReads, N_CLIENTS};
 

@@ -1,9 +1,9 @@
 //! The rules for leaders, which announce themselves with `lead(term)` and `follow()`.
 
-use faultline_model::checks::{ViolationKind, one_leader};
-use faultline_model::ids::Endpoint;
-use faultline_model::leadership::leadership_intervals;
-use faultline_model::trace::{EventKind, Recording};
+use faultline_model::analysis::checks::{ViolationKind, one_leader};
+use faultline_model::analysis::leadership::leadership_intervals;
+use faultline_model::sim::trace::{EventKind, Recording};
+use faultline_model::units::ids::Endpoint;
 
 use super::{Violation, describe};
 

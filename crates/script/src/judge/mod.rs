@@ -15,14 +15,14 @@ mod final_reads;
 mod leaders;
 mod reads;
 
-use faultline_model::checks::Property;
-use faultline_model::history::{Command, Operation};
-use faultline_model::ids::OpId;
-use faultline_model::maths::latency::Latency;
-use faultline_model::scenario::{Action, parse_steps};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
-use faultline_model::world::{Setup, run};
+use faultline_model::analysis::checks::Property;
+use faultline_model::sim::history::{Command, Operation};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::scenario::{Action, parse_steps};
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::{Setup, run};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use self::final_reads::{FinalPhase, PAUSES_MS, last_time};
 use self::reads::KeyHistory;

@@ -1,9 +1,9 @@
 //! The rules for the values that reads return. They compare values, and know nothing about how servers store them.
 
-use faultline_model::checks::{Reason, ViolationKind, WriteOrder, linearizable};
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::ShortStr;
-use faultline_model::scenario::ms;
+use faultline_model::analysis::checks::{Reason, ViolationKind, WriteOrder, linearizable};
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::ids::ShortStr;
 
 use super::{Violation, describe};
 

@@ -1,6 +1,6 @@
 //! The source form of a user's card, built and validated from the named fields that the importers produce.
 
-use faultline_model::prng::short_hash;
+use faultline_model::units::prng::short_hash;
 use faultline_platform::content;
 use faultline_platform::query::{QUERY_MAX, truncate};
 

@@ -35,7 +35,7 @@ pub use card_draft::{CardDraft, DraftKind, N_DISTRACTORS_MAX};
 pub use card_texts::CardTexts;
 pub use collection::DeckCollection;
 pub use edit::Edit;
-use faultline_model::prng::short_hash;
+use faultline_model::units::prng::short_hash;
 use faultline_platform::file_import::{ImportBlocked, ImportOptions};
 pub use faultline_platform::file_import::{ImportError, Position, TEXT_MAX};
 pub use reimport::{has_most_cards_of, reuse_ids};

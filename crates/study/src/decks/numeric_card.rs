@@ -1,6 +1,6 @@
 //! Numeric cards in user decks. Their answer is a fixed value, whereas a built-in template computes it.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Draw, Numeric, Tolerance, Unit};
 use faultline_platform::query::truncate;
 

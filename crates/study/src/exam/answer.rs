@@ -3,7 +3,7 @@
 //! A response names its choices by position, and a lecturer may reorder or replace a deck's choices. So an answer also
 //! keeps their words, and is only ever shown as the choice that has those words.
 
-use faultline_model::prng::short_hash;
+use faultline_model::units::prng::short_hash;
 
 use super::item::{Item, question_id};
 use crate::decks::PREFIX as DECK_PREFIX;

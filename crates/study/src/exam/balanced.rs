@@ -2,7 +2,7 @@
 //!
 //! Links of edition 4 rely on this draw, with their own ranks and no reluctance. Later links list their questions.
 
-use faultline_model::prng;
+use faultline_model::units::prng;
 use faultline_platform::content::{self, Card, ExamRank, LISTING_EDITION, Topic};
 use rand::seq::SliceRandom;
 

@@ -3,7 +3,7 @@
 //! A homework's link names its id, which stays the same when the lecturer corrects it. Any other link gets an id from
 //! its title and its choice of questions. The time limit is no part of either, so extra time changes nothing.
 
-use faultline_model::prng::short_hash;
+use faultline_model::units::prng::short_hash;
 use faultline_platform::query::QueryParams;
 use faultline_platform::query_values::choice_name;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::prng::{self, Fnv1a};
+use faultline_model::units::prng::{self, Fnv1a};
 use faultline_platform::content::{LISTING_EDITION, TextBundle, Topic};
 
 use super::askable::Askable;

@@ -1,6 +1,6 @@
 //! Seeded stratified sampling of an exam's cards, for links of the first three editions.
 
-use faultline_model::prng;
+use faultline_model::units::prng;
 use rand::seq::SliceRandom;
 
 /// The eligible cards of one topic.

@@ -22,7 +22,7 @@ pub mod story_ids;
 pub mod story_step;
 pub mod story_text;
 
-use faultline_model::prng::short_hash;
+use faultline_model::units::prng::short_hash;
 use faultline_platform::query::truncate;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

@@ -2,7 +2,7 @@
 //!
 //! They are separate from storage keys, so a file that has to be stored as a copy still makes the same handouts.
 
-use faultline_model::prng::Fnv1a;
+use faultline_model::units::prng::Fnv1a;
 
 use super::story_file::{Story, StoryStep, finished, to_text_in};
 use super::story_step::{StepKind, kind, scene};

@@ -4,7 +4,7 @@
 //! scenario stops before the outcome, and `common` has the rest of the run and the sentence about it.
 
 use faultline_content::story::{AnswerKind, Count, NumberAnswer, StepOutcome};
-use faultline_model::tick::parse_duration;
+use faultline_model::units::tick::parse_duration;
 use faultline_platform::content::ViewOption;
 use faultline_platform::query;
 

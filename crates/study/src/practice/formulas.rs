@@ -4,11 +4,14 @@
 //! template for the worked solution. `crates/content/src/formulas.rs` has the same list for checking content, and a
 //! test compares the two.
 
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::mtbf::{self, MeanTimes};
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::{estimates, placement, quorum, staleness, throughput};
-use faultline_model::tick::{Period, Tick, parse_duration};
+use faultline_model::partitioning::placement::formulas as placement;
+use faultline_model::protocols::leaderless::staleness;
+use faultline_model::protocols::quorum_system::formulas as quorum;
+use faultline_model::reliability::mtbf::{self, MeanTimes};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::topics::{estimates, throughput};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::{Period, Tick, parse_duration};
 use faultline_platform::content::Unit;
 
 use super::answer;
@@ -56,7 +59,7 @@ pub const FORMULAS: &[Formula] = &[
     ),
     // 1 − D/T.
     formula("availability_of_downtime", availability_of_downtime, "1 − {downtime} / 1 {period}"),
-    // MTBF/(MTBF + MTTR); see `maths::mtbf`.
+    // MTBF/(MTBF + MTTR); see `reliability::mtbf`.
     formula("availability_of_repair", availability_of_repair, "{mtbf} / ({mtbf} + {mttr})"),
     // MTTR·A/U; see `mtbf::at_repair_time`.
     formula("mtbf_needed", mtbf_needed, "{mttr} × {availability} % / (100 % − {availability} %)"),
@@ -64,7 +67,7 @@ pub const FORMULAS: &[Formula] = &[
     formula("outages", outages, "(1 − {availability} %) × 1 year / {mttr}"),
     // e^(−t/MTBF); see `mtbf::reliability`.
     formula("reliability", reliability, "exp(−{time} / {mtbf})"),
-    // Aⁿ and 1 − Uⁿ; see `maths::probability`.
+    // Aⁿ and 1 − Uⁿ; see `statistics::probability`.
     formula("series", |args| share(Probability::series(args.members()?)), "({availability} %)^{n}"),
     formula("parallel", |args| share(Probability::parallel(args.members()?)), "1 − (1 − {availability} %)^{n}"),
     // Σ C(n,i)·Aⁱ·Uⁿ⁻ⁱ from i = k; see `Probability::at_least`.

@@ -7,7 +7,7 @@
 //!
 //! The same card and seed give the same question everywhere: the values come from a dedicated RNG stream, and the
 //! answer from the model crate. Times are integer microseconds, counts are integer millionths, and probabilities carry
-//! their complement ([`Probability`](faultline_model::maths::probability::Probability)), so display and comparison add
+//! their complement ([`Probability`](faultline_model::statistics::probability::Probability)), so display and comparison add
 //! no rounding error.
 //!
 //! Not supported: interval answers, and questions whose answer is "it cannot be known".
@@ -16,8 +16,8 @@ pub mod answer;
 mod formulas;
 mod value;
 
-use faultline_model::prng;
-use faultline_model::tick::Tick;
+use faultline_model::units::prng;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Card, CardKind, Evidence, Inline, Numeric, Target, Unit};
 pub use formulas::{Args, FIXED_VALUE, find_formula};
 pub use value::{NumberVerdict, Value, grade};

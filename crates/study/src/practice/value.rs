@@ -1,7 +1,7 @@
 //! The value of a numeric answer: formatting, and grading against a tolerance.
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Tolerance, Unit};
 
 /// Fixed-point scale of counts, which are stored in millionths.

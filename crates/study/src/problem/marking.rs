@@ -3,9 +3,9 @@
 //! A right first answer earns the mark. A wrong one gets its mistake named and one more try, except in a choice. Input
 //! that cannot be read, or is rounded too much, costs no try.
 
-use faultline_model::calendar::Calendar;
-use faultline_model::quorum_system::first;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::protocols::quorum_system::first;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::content::Unit;
 use faultline_platform::number::{Number, Numeral, to_ascii};
 
@@ -274,7 +274,7 @@ fn rounding_error(text: &str) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::maths::probability::Probability;
+    use faultline_model::statistics::probability::Probability;
 
     use super::*;
 

@@ -12,8 +12,8 @@ mod teaching;
 
 use std::rc::Rc;
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::quorum_system::members;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::format::join_words;
 use yew::{Callback, Html};
 

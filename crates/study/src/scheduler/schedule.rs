@@ -239,7 +239,7 @@ fn merge_next_due(next: Option<(u32, usize)>, days: u32) -> (u32, usize) {
 #[cfg(test)]
 pub(super) mod tests {
     use expect_test::{Expect, expect};
-    use faultline_model::prng;
+    use faultline_model::units::prng;
     use faultline_platform::content;
     use rand::RngExt;
 

@@ -1,6 +1,6 @@
 //! Simulates a student who prepares for an exam, and gets 65 % of new cards and 88 % of reviews right.
 
-use faultline_model::prng;
+use faultline_model::units::prng;
 use rand::RngExt;
 
 use super::{Day, LocalTime, Schedule, interleave};

@@ -1,8 +1,8 @@
 //! Parses the single numbers that givens hold: counts, probabilities and times.
 
-use faultline_model::block_diagram::Spec;
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::Spec;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::decimal::Decimal;
 use faultline_platform::digits::{precise_percent, six_digits};
 use faultline_platform::format::format_thousands;
 use faultline_platform::number::{self, NumberError, Numeral, Quantity};

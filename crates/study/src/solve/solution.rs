@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::maths::probability::Probability;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::{precise_percent, six_digits};
 use yew::Html;
 

@@ -1,9 +1,9 @@
 //! User actions in a live run (injected faults and setting changes), and the fault state that results from them.
 
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, HoldTarget, Links};
-use faultline_model::tick::Tick;
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{Action, HoldTarget, Links};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use super::draw::{name_among, participant_name};
 use super::hops::to_participant;

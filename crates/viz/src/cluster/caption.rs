@@ -1,7 +1,7 @@
 //! The caption of a live run: one sentence about the latest notable event.
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 
 use super::actions::{DescribeChange, UserAction, UserActionKind, is_fault};
 use super::draw::participant_name;
@@ -224,7 +224,7 @@ fn is_problem(result: &ClientResult) -> bool {
 mod tests {
     use std::rc::Rc;
 
-    use faultline_model::scenario::Action;
+    use faultline_model::sim::scenario::Action;
 
     use super::super::actions::UserAction;
     use super::super::instant::RunKind;

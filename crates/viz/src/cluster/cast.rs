@@ -4,9 +4,9 @@
 //! and hints is reserved from the start. A quiet link would crowd the picture, so it appears only under a message or a
 //! cut of its own. A run with more than `CLIENTS_MAX` clients gets the general layout in `recorded`.
 
-use faultline_model::ids::Endpoint;
-use faultline_model::scenario::{Action, Links, Step};
-use faultline_model::trace::Recording;
+use faultline_model::sim::scenario::{Action, Links, Step};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::Endpoint;
 
 /// The most clients for which a lab's own picture has room.
 pub const CLIENTS_MAX: usize = 6;
@@ -100,7 +100,7 @@ fn first_partition(steps: &[Step], n_servers: u8) -> Option<Vec<Vec<u8>>> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::scenario::parse_steps;
+    use faultline_model::sim::scenario::parse_steps;
 
     use super::*;
 

@@ -1,11 +1,11 @@
 //! Derives client results and speech bubbles from a run's operation history. Shared by all labs whose clients write and
 //! read.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, RunFacts};
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::network::NetworkSetup;
-use faultline_model::tick::Tick;
-use faultline_model::world::{EVENTS_MAX, Setup};
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, RunFacts};
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::world::{EVENTS_MAX, Setup};
+use faultline_model::units::tick::Tick;
 
 use super::draw::participant_name;
 use super::labels;

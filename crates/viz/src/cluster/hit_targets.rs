@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::scenario::{Action, Links};
+use faultline_model::sim::scenario::{Action, Links};
 use faultline_platform::browser;
 use faultline_ui::icon::{LINK, SCISSORS};
 use faultline_ui::memo::memo;

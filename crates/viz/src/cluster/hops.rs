@@ -1,12 +1,12 @@
 //! Converts the messages of a trace into the [`MessageHop`]s that the cluster view animates.
 
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::protocol::Protocol;
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use super::view_model::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle};
 

@@ -5,7 +5,7 @@
 //!
 //! While a question is open, the client that it is about shows "?".
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::actions::{UserAction, UserActionKind, is_fault};
 use super::draw::Utterance;

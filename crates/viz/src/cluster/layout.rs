@@ -1,6 +1,6 @@
 //! Positions of the clients, servers and links in the cluster view. Each lab has a wide and a narrow layout.
 
-use faultline_model::scenario::Links;
+use faultline_model::sim::scenario::Links;
 
 use super::draw::name_among;
 use super::labels::Anchor;

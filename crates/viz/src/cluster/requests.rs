@@ -1,8 +1,8 @@
 //! When each client's requests start and end.
 
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::ids::ShortStr;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::units::ids::ShortStr;
+use faultline_model::units::tick::Tick;
 
 /// What a client asks for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

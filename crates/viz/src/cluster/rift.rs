@@ -1,6 +1,6 @@
 //! A partition between two groups of servers, drawn as one jagged line.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::prelude::*;
 
 use super::actions::{UserAction, is_cut};

@@ -1,7 +1,7 @@
 //! The state of the cluster at one time: each server's data and faults, and which links are down.
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 
 use super::actions::{UserAction, UserActionKind, fault_labels, is_link_down};
 use super::layout::{ClusterLayout, LinkCurve};

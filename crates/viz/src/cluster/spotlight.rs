@@ -1,7 +1,7 @@
 //! Lights the participants of one moment in a picture, and dims the rest.
 
-use faultline_model::explain::{Fact, Moment, Needs, Reason, Replies, RunFacts};
-use faultline_model::quorum_system::members;
+use faultline_model::analysis::explain::{Fact, Moment, Needs, Reason, Replies, RunFacts};
+use faultline_model::protocols::quorum_system::members;
 use yew::prelude::*;
 
 use super::hops::to_participant;

@@ -5,9 +5,9 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use super::actions::UserAction;
 use super::canvas::Replay;

@@ -1,6 +1,6 @@
 //! The picture as one server knows it, for a story in which the student plays that server.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::Html;
 
 use super::draw::{self, Utterance};

@@ -1,11 +1,11 @@
 //! The action menu of the cluster view: a button for each action available at the playhead, and fields that select its
 //! target.
 
-use faultline_model::history::{Command, Value};
-use faultline_model::ids::{Endpoint, MessageId, ShortStr};
-use faultline_model::scenario::{Action, ClientRequest, HoldTarget, Links};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::sim::scenario::{Action, ClientRequest, HoldTarget, Links};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::{Endpoint, MessageId, ShortStr};
+use faultline_model::units::tick::Tick;
 use faultline_ui::widgets::{hint, select};
 use yew::prelude::*;
 

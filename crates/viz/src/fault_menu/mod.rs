@@ -8,7 +8,7 @@ mod actions;
 mod menu;
 mod partition;
 
-use faultline_model::ids::{Endpoint, MessageId};
+use faultline_model::units::ids::{Endpoint, MessageId};
 use yew::prelude::*;
 
 pub use self::actions::{ClientOpButton, MenuOptions, action_controls};

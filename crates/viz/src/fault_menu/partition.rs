@@ -1,8 +1,8 @@
 //! The partition editor, in which every endpoint is assigned to one of two sides.
 
-use faultline_model::ids::{CLIENTS_MAX, Endpoint};
-use faultline_model::scenario::{Action, Links};
-use faultline_model::trace::Recording;
+use faultline_model::sim::scenario::{Action, Links};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::{CLIENTS_MAX, Endpoint};
 use faultline_ui::widgets::hint;
 use yew::prelude::*;
 

@@ -9,10 +9,10 @@ mod multi_leader;
 mod raft;
 mod single_leader;
 
-use faultline_model::history::{Command, Outcome};
-use faultline_model::ids::MessageId;
-use faultline_model::protocol::{Protocol, Request};
-use faultline_model::trace::{Payload, Recording, Trace};
+use faultline_model::sim::history::{Command, Outcome};
+use faultline_model::sim::protocol::{Protocol, Request};
+use faultline_model::sim::trace::{Payload, Recording, Trace};
+use faultline_model::units::ids::MessageId;
 
 use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;

@@ -1,6 +1,6 @@
 //! A view that re-renders on every frame of playback, while the page around it re-renders only on events.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::prelude::*;
 
 use super::Playhead;

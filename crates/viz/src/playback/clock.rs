@@ -4,7 +4,7 @@ use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser::{self, IS_BROWSER};
 use faultline_ui::memo::MemoKey;
 use faultline_ui::term;

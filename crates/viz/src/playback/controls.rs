@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser::IS_BROWSER;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

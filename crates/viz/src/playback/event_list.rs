@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use faultline_model::history::Operation;
-use faultline_model::ids::MessageId;
-use faultline_model::scenario::Step;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, MessageRecord, Recording};
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::scenario::Step;
+use faultline_model::sim::trace::{Event, EventKind, MessageRecord, Recording};
+use faultline_model::units::ids::MessageId;
+use faultline_model::units::tick::Tick;
 
 use super::trace_index::TraceIndex;
 

@@ -19,7 +19,7 @@ pub mod transport;
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser::IS_BROWSER;
 use faultline_ui::memo::MemoKey;
 use yew::prelude::*;

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::memo::MemoKey;
 use faultline_ui::slider::Drag;

@@ -1,6 +1,6 @@
 //! Reveals a time-series drawing up to the playhead.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use web_sys::Element;
 use yew::prelude::*;
 

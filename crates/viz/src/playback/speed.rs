@@ -1,6 +1,6 @@
 //! A run's default playback speed, in simulated microseconds per second.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 /// Target duration of a run at its default speed, in seconds.
 const SECONDS: u64 = 8;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::speed::default_speed;
 use super::trace_index::TraceIndex;

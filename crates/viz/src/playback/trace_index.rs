@@ -7,11 +7,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::leadership::{LeadershipInterval, leadership_intervals};
-use faultline_model::scenario::Step;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
+use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals};
+use faultline_model::sim::scenario::Step;
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
+use faultline_model::units::ids::{Endpoint, MessageId};
+use faultline_model::units::tick::Tick;
 
 /// Maximum number of messages visible at once. More would be unreadable.
 pub const SLOTS_MAX: usize = 150;

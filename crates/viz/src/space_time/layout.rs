@@ -4,9 +4,9 @@
 //! Clients are above replicas. A long run shows a window around the playhead, which advances by half its length so that
 //! the diagram stays still for a while. Vertical positions are in SVG units, and horizontal ones in tenths.
 
-use faultline_model::ids::{Endpoint, MessageId, OpId};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, EventKind, MessageRecord};
+use faultline_model::sim::trace::{DeliveryStatus, EventKind, MessageRecord};
+use faultline_model::units::ids::{Endpoint, MessageId, OpId};
+use faultline_model::units::tick::Tick;
 
 use crate::chart::axis;
 use crate::fault_state::{ClusterState, FaultKind, FaultSpan};

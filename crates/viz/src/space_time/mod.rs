@@ -7,8 +7,8 @@ pub mod layout;
 
 use std::rc::Rc;
 
-use faultline_model::ids::Endpoint;
-use faultline_model::scenario::ms;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::ids::Endpoint;
 use faultline_ui::memo::{Deferred, Identity, Memo, MemoKey};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -161,7 +161,7 @@ fn lane_lines(layout: &SpaceTimeLayout, names: Names) -> Html {
 fn axis(layout: &SpaceTimeLayout) -> Html {
     let y = layout.height - FOOT;
     let lines: String = layout.ticks.iter().map(|(_, x)| format!("M{} {y}v5", format_tenths(*x))).collect();
-    let label = |(at, (tick, x)): (usize, &(faultline_model::tick::Tick, i32))| {
+    let label = |(at, (tick, x)): (usize, &(faultline_model::units::tick::Tick, i32))| {
         let unit = if at + 1 == layout.ticks.len() { " ms" } else { "" };
         let x = format_tenths(*x);
         let y = (y + 18).to_string();

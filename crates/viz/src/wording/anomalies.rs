@@ -1,8 +1,8 @@
 //! The name of an anomaly, the sentence that states it, and the question about it.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact};
-use faultline_model::history::Command;
-use faultline_model::ids::OpId;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact};
+use faultline_model::sim::history::Command;
+use faultline_model::units::ids::OpId;
 
 use super::{Wording, noun};
 use crate::cluster::labels::{self, Term};

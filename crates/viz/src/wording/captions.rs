@@ -1,11 +1,11 @@
 //! A result and its cause in one or two sentences, for captions, logs and reports.
 
-use faultline_model::explain::{
+use faultline_model::analysis::explain::{
     Anomaly, AnomalyKind, Discard, Fact, Miss, Moment, Reason, Replacement, Replies, Shortfall, Skew,
 };
-use faultline_model::history::Command;
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::Command;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use super::Wording;
 use super::facts::Voice;

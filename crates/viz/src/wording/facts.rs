@@ -1,9 +1,9 @@
 //! The sentence for each moment of an explanation.
 
-use faultline_model::explain::{Fact, Miss, Moment, Needs, Reason, Replacement, Replies, Shortfall};
-use faultline_model::history::{Command, Outcome};
-use faultline_model::ids::OpId;
-use faultline_model::quorum_system::members;
+use faultline_model::analysis::explain::{Fact, Miss, Moment, Needs, Reason, Replacement, Replies, Shortfall};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::history::{Command, Outcome};
+use faultline_model::units::ids::OpId;
 use faultline_platform::format::{capitalised, join_words, pluralise};
 
 use super::{Wording, agreeing, noun};

@@ -6,10 +6,10 @@ mod captions;
 mod facts;
 mod replacements;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::quorum_system::members;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::units::ids::{Endpoint, OpId};
 use faultline_platform::format::join_words;
 
 pub use self::captions::{Narrate, Outlook};

@@ -1,10 +1,10 @@
 //! The sentences about a write that a server has replaced with another.
 
-use faultline_model::explain::{Discard, Replacement, Skew};
-use faultline_model::history::Command;
-use faultline_model::ids::OpId;
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Discard, Replacement, Skew};
+use faultline_model::sim::history::Command;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use super::Wording;
 

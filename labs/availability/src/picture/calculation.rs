@@ -1,7 +1,7 @@
 //! The working in the picture: the steps of the inner groups, and the system's formula with its reason.
 
 use faultline_lab_kit::problem::equation::math;
-use faultline_model::maths::probability::Probability;
+use faultline_model::statistics::probability::Probability;
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;

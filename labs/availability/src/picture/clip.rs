@@ -5,8 +5,8 @@ use std::rc::Rc;
 use faultline_lab_kit::clip::RunClip;
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::decimal::Decimal;
-use faultline_model::tick::Tick;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_ui::lazy_view;
 

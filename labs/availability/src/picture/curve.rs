@@ -1,8 +1,8 @@
 //! The reliability R(t) of the system beside that of one component, which takes the year's place on a mission.
 
-use faultline_model::block_diagram::Name;
-use faultline_model::maths::mission::hours;
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::Name;
+use faultline_model::reliability::mission::hours;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::{in_hours, precise};
 use faultline_ui::widgets::placeholder;
 use faultline_viz::shapes::{circle, coord, path, spaced_text};

@@ -2,11 +2,11 @@
 //!
 //! Nested groups are numbered and get a sentence each, because a listener cannot hear brackets.
 
-use faultline_model::block_diagram::{Block, BlockPath, Diagram, Name};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::evaluate;
-use faultline_model::maths::mission::{Mission, hours};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::availability::evaluate;
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Diagram, Name};
+use faultline_model::reliability::mission::{Mission, hours};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
 use faultline_platform::digits::in_hours;
 use faultline_platform::format::{self, capitalised, counted, join_words};
 

@@ -2,7 +2,7 @@
 //!
 //! They follow the ARIA tree pattern: one tab stop, arrow keys inside, and a name, level and position for every block.
 
-use faultline_model::block_diagram::{Block, BlockPath, Edit, Toward};
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit, Toward};
 use faultline_platform::browser;
 use yew::prelude::*;
 
@@ -281,7 +281,7 @@ fn beside<'a>(blocks: &'a [BlockBox], here: &BlockBox, is_left: bool) -> Option<
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::block_diagram::Diagram;
+    use faultline_model::reliability::block_diagram::Diagram;
 
     use super::super::view_model::{Metrics, Replicas, view_model};
     use super::*;

@@ -1,6 +1,6 @@
 //! The wires and boxes of a block diagram, shared by the lab and the lessons.
 
-use faultline_model::block_diagram::{Block, BlockPath, Name};
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Name};
 use faultline_platform::format;
 use faultline_viz::cluster::draw::crack;
 use faultline_viz::shapes::{path, spaced_text};

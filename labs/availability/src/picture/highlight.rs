@@ -1,7 +1,7 @@
 //! The part of the diagram that a step of the working is about. Pointing shows it, and pressing pins it.
 
 use faultline_lab_kit::problem::equation::Equation;
-use faultline_model::block_diagram::{BlockPath, Name};
+use faultline_model::reliability::block_diagram::{BlockPath, Name};
 use yew::prelude::*;
 
 use crate::settings::AvailabilityConfig;

@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::sections::theory::drawing;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Period;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Period;
 use faultline_platform::content;
 use faultline_platform::format::{self, pluralise};
 use faultline_viz::shapes::{coord, text};

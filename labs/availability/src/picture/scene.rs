@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::problem::equation::math;
-use faultline_model::block_diagram::{Block, BlockKind};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Block, BlockKind};
+use faultline_model::statistics::probability::Probability;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::cluster::labels::{Term, Tone, term_label};
 use faultline_viz::shapes::{path, spaced_text};

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::frame::caption_of;
-use faultline_model::maths::availability::Evaluation;
-use faultline_model::maths::outages::Simulation;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::availability::Evaluation;
+use faultline_model::reliability::outages::Simulation;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::content::ViewOption;
 use faultline_ui::term::with_terms;

@@ -1,9 +1,9 @@
 //! The lab's picture for lessons and cards: one image with a text alternative, and the result below the diagram.
 
 use faultline_lab_kit::solve::drawing::framed;
-use faultline_model::block_diagram::Block;
-use faultline_model::maths::availability::evaluate;
-use faultline_model::maths::mission::{Mission, hours};
+use faultline_model::reliability::availability::evaluate;
+use faultline_model::reliability::block_diagram::Block;
+use faultline_model::reliability::mission::{Mission, hours};
 use faultline_platform::digits::{in_hours, precise_percent};
 use faultline_platform::format;
 use faultline_study::problem::Figure;

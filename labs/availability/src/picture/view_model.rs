@@ -2,9 +2,9 @@
 //!
 //! At every width, a series runs along the *main* axis from left to right, and parallel members are stacked across it.
 
-use faultline_model::block_diagram::bridge::MEMBER_STEPS;
-use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::bridge::MEMBER_STEPS;
+use faultline_model::reliability::block_diagram::{Block, BlockKind, BlockPath, Diagram};
+use faultline_model::statistics::probability::Probability;
 
 use crate::run::causes::Cause;
 

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::page_state::cues::use_is_cued;
-use faultline_model::maths::outages::{OutageTimeline, Simulation};
-use faultline_model::tick::Tick;
+use faultline_model::reliability::outages::{OutageTimeline, Simulation};
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::ViewOption;
 use faultline_platform::query_values::parse_seed;
 use faultline_viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};

@@ -1,9 +1,9 @@
 //! The history strip under the picture: one simulated year, with a row for each component and one for the system.
 
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::block_diagram::Diagram;
-use faultline_model::maths::outages::{OutageTimeline, Simulation};
-use faultline_model::tick::Tick;
+use faultline_model::reliability::block_diagram::Diagram;
+use faultline_model::reliability::outages::{OutageTimeline, Simulation};
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::ViewOption;
 use faultline_platform::local_date::MONTHS;
 use faultline_ui::term::with_terms;

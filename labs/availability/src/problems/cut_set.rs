@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::problem::{Expected, Part, SetQuestion, names};
-use faultline_model::block_diagram::Structure;
-use faultline_model::quorum_system::members;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::reliability::block_diagram::Structure;
 use faultline_platform::format::pluralise;
 
 use crate::solve::results::{as_masks, cut_sets_step};

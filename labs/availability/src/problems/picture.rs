@@ -1,8 +1,8 @@
 //! The block diagram of an exam problem: without any result, and with components that can be picked.
 
 use faultline_lab_kit::problem::Figure;
-use faultline_model::block_diagram::{Block, BlockPath};
-use faultline_model::quorum_system::members;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::reliability::block_diagram::{Block, BlockPath};
 use faultline_viz::shapes::spaced_text;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 //!
 //! That is exact if each cause stops its whole group, and no component is shared.
 
-use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Name};
-use faultline_model::maths::derivation;
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Block, BlockKind, BlockPath, Name};
+use faultline_model::reliability::derivation;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::Digits;
 
 use super::working::{WorkingStep, at_least, has_common_cause, k_of_n};
@@ -103,7 +103,7 @@ impl Working<'_> {
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::page_state::scene;
-    use faultline_model::maths::availability::evaluate;
+    use faultline_model::reliability::availability::evaluate;
     use faultline_platform::digits::decimal;
 
     use super::*;

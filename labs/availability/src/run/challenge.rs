@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::goals::values::{percent, whole};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::block_diagram::{Block, Name, NameError, Spec};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Block, Name, NameError, Spec};
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::query_values::parse_availability;
 
 use super::crashes::survives;

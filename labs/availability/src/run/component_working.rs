@@ -1,11 +1,11 @@
 //! The first steps of the working, which turn a component's rating into a probability. Pure.
 
 use faultline_lab_kit::problem::equation::Equation;
-use faultline_model::block_diagram::{Name, OutageLog, Rating, Spec};
-use faultline_model::maths::derivation;
-use faultline_model::maths::mission::{Life, hours};
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::block_diagram::{Name, OutageLog, Rating, Spec};
+use faultline_model::reliability::derivation;
+use faultline_model::reliability::mission::{Life, hours};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_platform::digits::{in_hours, precise, six_digits};
 
 use super::is_replicated;

@@ -1,7 +1,7 @@
 //! The components that the user has crashed, and what still works without them. Pure.
 
-use faultline_model::block_diagram::bridge::{MEMBER_STEPS, PATH_SETS};
-use faultline_model::block_diagram::{Block, BlockKind, BlockPath, Diagram, Name};
+use faultline_model::reliability::block_diagram::bridge::{MEMBER_STEPS, PATH_SETS};
+use faultline_model::reliability::block_diagram::{Block, BlockKind, BlockPath, Diagram, Name};
 
 use super::working::k_of_n;
 use crate::settings::AvailabilityConfig;

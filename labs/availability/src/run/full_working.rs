@@ -1,12 +1,12 @@
 //! The complete working, from the components' ratings to the downtime or the MTTF, for the solvers and the report. Pure.
 
 use faultline_lab_kit::problem::equation::Equation;
-use faultline_model::block_diagram::{Block, Diagram, Name};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::derivation::{self, Formula, Rule, Step};
-use faultline_model::maths::mission::hours;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Period;
+use faultline_model::reliability::block_diagram::{Block, Diagram, Name};
+use faultline_model::reliability::derivation::{self, Formula, Rule, Step};
+use faultline_model::reliability::mission::hours;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::Period;
 use faultline_platform::digits::{count, in_hours, precise, six_digits, to_digits};
 use faultline_platform::format::join_words;
 

@@ -3,10 +3,10 @@
 //! All times are in hours.
 
 use faultline_lab_kit::problem::equation::Equation;
-use faultline_model::block_diagram::{Name, Spec};
-use faultline_model::maths::mission::hours;
-use faultline_model::maths::mtbf::{Fleet, needed_mttf, needed_mttr};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Name, Spec};
+use faultline_model::reliability::mission::hours;
+use faultline_model::reliability::mtbf::{Fleet, needed_mttf, needed_mttr};
+use faultline_model::statistics::probability::Probability;
 use faultline_study::solve::read::{HOUR, Time};
 
 use super::full_working::year_hours;

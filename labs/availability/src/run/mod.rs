@@ -14,11 +14,11 @@ pub mod working;
 
 use std::cell::OnceCell;
 
-use faultline_model::block_diagram::{Block, Diagram, Name};
-use faultline_model::maths::availability::{CommonCause, EvaluateError, Evaluation, evaluate};
-use faultline_model::maths::mission::{Mission, hours};
-use faultline_model::maths::outages::{Settings, SimulateError, Simulation, simulate};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::availability::{CommonCause, EvaluateError, Evaluation, evaluate};
+use faultline_model::reliability::block_diagram::{Block, Diagram, Name};
+use faultline_model::reliability::mission::{Mission, hours};
+use faultline_model::reliability::outages::{Settings, SimulateError, Simulation, simulate};
+use faultline_model::statistics::probability::Probability;
 
 use self::working::k_of_n;
 use super::settings::AvailabilityConfig;

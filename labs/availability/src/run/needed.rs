@@ -1,12 +1,12 @@
 //! Solves for one component, and works out the error budget. Pure.
 
-use faultline_model::block_diagram::{Name, Rating, Spec};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::availability::requirement;
-use faultline_model::maths::mission::{Life, hours};
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::requirement::Requirement;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::availability::requirement;
+use faultline_model::reliability::block_diagram::{Name, Rating, Spec};
+use faultline_model::reliability::mission::{Life, hours};
+use faultline_model::reliability::requirement::Requirement;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::{Period, Tick};
 
 use super::mean_times::NeededTimes;
 use super::{MissionRun, common_cause};

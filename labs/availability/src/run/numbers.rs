@@ -1,7 +1,7 @@
 //! The main results as numbers, for `faultline report --json`.
 
 use faultline_lab_kit::descriptor::Numbers;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::units::tick::{Period, Tick};
 
 use super::AvailabilityRun;
 use crate::settings::AvailabilityConfig;

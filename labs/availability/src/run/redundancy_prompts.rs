@@ -3,7 +3,7 @@
 //! A diagram cannot show this: blocks replace each other only if one can carry the whole load, and a cache is rarely a
 //! spare for its database. So the page asks, and each answer edits the diagram.
 
-use faultline_model::block_diagram::{Block, BlockAt, BlockPath, Diagram, Edit, Name};
+use faultline_model::reliability::block_diagram::{Block, BlockAt, BlockPath, Diagram, Edit, Name};
 
 use crate::strings;
 

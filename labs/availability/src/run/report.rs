@@ -1,11 +1,11 @@
 //! The lab's result as plain text. Scripts read it by its labels, and the tests check cards' evidence against it.
 
-use faultline_model::block_diagram::minimal_sets::ENUMERATED_MAX;
-use faultline_model::block_diagram::{Name, Rating, Structure};
-use faultline_model::maths::availability::Evaluation;
-use faultline_model::maths::outages::Simulation;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Period;
+use faultline_model::reliability::availability::Evaluation;
+use faultline_model::reliability::block_diagram::minimal_sets::ENUMERATED_MAX;
+use faultline_model::reliability::block_diagram::{Name, Rating, Structure};
+use faultline_model::reliability::outages::Simulation;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Period;
 use faultline_platform::digits::{precise_percent, six_digits};
 use faultline_platform::format::{self, pluralise, significant};
 use faultline_study::problem::Equation;

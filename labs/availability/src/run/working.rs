@@ -2,9 +2,9 @@
 //!
 //! The formulas assume independent failures. [`Dependence`] says when that does not hold.
 
-use faultline_model::block_diagram::{Block, BlockPath};
-use faultline_model::maths::derivation::{self, Formula, Rule};
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Block, BlockPath};
+use faultline_model::reliability::derivation::{self, Formula, Rule};
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::{Digits, decimal, precise, six_digits};
 
 use super::{common_cause, shared_components};

@@ -1,12 +1,12 @@
 //! The ways to enter a component's availability, and conversion between them.
 
-use faultline_model::block_diagram::rating::compact_hours;
-use faultline_model::block_diagram::{Rating, Spec};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::mission::hours;
-use faultline_model::maths::mtbf;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::block_diagram::rating::compact_hours;
+use faultline_model::reliability::block_diagram::{Rating, Spec};
+use faultline_model::reliability::mission::hours;
+use faultline_model::reliability::mtbf;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::digits::six_digits;
 use faultline_platform::format::fixed;
 use faultline_platform::number::is_ambiguous;

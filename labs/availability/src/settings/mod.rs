@@ -12,13 +12,13 @@ use faultline_lab_kit::settings::setting::{
     state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::block_diagram::rating::compact_hours;
-use faultline_model::block_diagram::{Diagram, Name, Rating};
-use faultline_model::calendar::{Calendar, Span};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::mission::Life;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::{DurationError, Tick, parse_duration};
+use faultline_model::reliability::block_diagram::rating::compact_hours;
+use faultline_model::reliability::block_diagram::{Diagram, Name, Rating};
+use faultline_model::reliability::mission::Life;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::{Calendar, Span};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::{DurationError, Tick, parse_duration};
 use faultline_platform::number::{self, NumberError, Quantity};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{

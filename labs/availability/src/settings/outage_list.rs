@@ -3,8 +3,8 @@
 //! A line break, a tab or a semicolon always ends an outage. A comma or a space may also join the parts of one, as in
 //! `1 hour, 20 minutes`. Where both readings are possible, the reader asks.
 
-use faultline_model::block_diagram::outage_log::split_outages;
-use faultline_model::calendar::Span;
+use faultline_model::reliability::block_diagram::outage_log::split_outages;
+use faultline_model::units::calendar::Span;
 use faultline_platform::number::{self, NumberError, Quantity};
 use faultline_platform::query::truncate;
 

@@ -4,8 +4,8 @@
 //! meaning is known. No list of them is complete, so [`doubt`] questions the others wherever a name is not the likelier
 //! reading.
 
-use faultline_model::block_diagram::{Name, Rating, Spec};
-use faultline_model::decimal::Decimal;
+use faultline_model::reliability::block_diagram::{Name, Rating, Spec};
+use faultline_model::units::decimal::Decimal;
 use faultline_platform::number::Numeral;
 
 use crate::strings::component_label;

@@ -1,9 +1,9 @@
 //! Says in words how a typed diagram was understood, so that a misreading shows at once.
 
-use faultline_model::block_diagram::rating::compact_hours;
-use faultline_model::block_diagram::{Block, Diagram, Name, Rating, Spec};
-use faultline_model::calendar::Span;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::block_diagram::rating::compact_hours;
+use faultline_model::reliability::block_diagram::{Block, Diagram, Name, Rating, Spec};
+use faultline_model::units::calendar::Span;
+use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::format::{exact_duration, join_words, pluralise, with_percent_sign};
 
 use crate::strings::component_label;

@@ -1,7 +1,7 @@
 //! Rewrites a diagram as people type it in the strict notation of the model, and asks about whatever is ambiguous.
 
-use faultline_model::block_diagram::{Diagram, DiagramError, NotationError, NotationErrorKind};
-use faultline_model::decimal::Decimal;
+use faultline_model::reliability::block_diagram::{Diagram, DiagramError, NotationError, NotationErrorKind};
+use faultline_model::units::decimal::Decimal;
 use faultline_platform::number::{self, NumberError, Numeral, Quantity};
 
 use super::outage_list;

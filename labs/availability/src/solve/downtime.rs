@@ -1,11 +1,11 @@
 //! The sheet about one service's mean times, outages and error budget. It needs no diagram.
 
 use faultline_lab_kit::solve::drawing::{drawing, room};
-use faultline_model::block_diagram::rating::compact_hours;
-use faultline_model::calendar::{Calendar, Span};
-use faultline_model::maths::mtbf::{Fleet, needed_mttf, needed_mttr};
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::block_diagram::rating::compact_hours;
+use faultline_model::reliability::mtbf::{Fleet, needed_mttf, needed_mttr};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::{Calendar, Span};
+use faultline_model::units::tick::Tick;
 use faultline_platform::digits::{precise, precise_percent, six_digits};
 use faultline_platform::format::{format_thousands, percent, pluralise};
 use faultline_platform::query;

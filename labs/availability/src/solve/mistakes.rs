@@ -1,10 +1,10 @@
 //! The wrong answers that students usually give, each with the sentence that names its cause. Pure.
 
 use faultline_lab_kit::problem::{Mistake, mistakes};
-use faultline_model::block_diagram::{Block, BlockPath, Name};
-use faultline_model::maths::derivation::{self, Step};
-use faultline_model::maths::mission::hours;
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Name};
+use faultline_model::reliability::derivation::{self, Step};
+use faultline_model::reliability::mission::hours;
+use faultline_model::statistics::probability::Probability;
 
 use crate::run::working::k_of_n;
 use crate::settings::AvailabilityConfig;

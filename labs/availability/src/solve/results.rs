@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_model::block_diagram::BlockPath;
-use faultline_model::block_diagram::minimal_sets::ENUMERATED_MAX;
-use faultline_model::maths::derivation;
-use faultline_model::quorum_system::members;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::reliability::block_diagram::BlockPath;
+use faultline_model::reliability::block_diagram::minimal_sets::ENUMERATED_MAX;
+use faultline_model::reliability::derivation;
 use faultline_platform::digits::{count, in_hours, six_digits};
 use faultline_platform::format::pluralise;
 use faultline_study::problem::lists::SetList;

@@ -1,12 +1,14 @@
 //! Reads the givens of a block diagram into a scene of the lab, without taking any of the lab's defaults.
 
 use faultline_lab_kit::problem_link::scene_query;
-use faultline_model::block_diagram::{Diagram, DiagramError, Name, NotationError, NotationErrorKind, Rating, Spec};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::evaluate;
-use faultline_model::maths::mission::{Life, Mission, hours};
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::availability::evaluate;
+use faultline_model::reliability::block_diagram::{
+    Diagram, DiagramError, Name, NotationError, NotationErrorKind, Rating, Spec,
+};
+use faultline_model::reliability::mission::{Life, Mission, hours};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::Tick;
 use faultline_platform::number::{self, Quantity};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::parse_percent;

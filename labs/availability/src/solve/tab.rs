@@ -1,10 +1,10 @@
 //! The lab's Working tab: its scene as the givens of a sheet.
 
 use faultline_lab_kit::solve::tab::{Offer, WorkingTab};
-use faultline_model::block_diagram::rating::compact_hours;
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::mission::hours;
-use faultline_model::tick::Period;
+use faultline_model::reliability::block_diagram::rating::compact_hours;
+use faultline_model::reliability::mission::hours;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::Period;
 use faultline_platform::digits::six_digits;
 use faultline_study::problem::Equation;
 use faultline_study::solve::Inputs;

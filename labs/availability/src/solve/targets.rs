@@ -1,10 +1,10 @@
 //! Works backwards from a target: to a number of replicas, to one component's rating, or to a time.
 
-use faultline_model::block_diagram::{Block, BlockPath, Edit, Name, REPLICAS_MAX, Rating, Spec};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::derivation;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit, Name, REPLICAS_MAX, Rating, Spec};
+use faultline_model::reliability::derivation;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::digits::{in_hours, precise, precise_percent, six_digits, to_digits};
 use faultline_study::problem::lists::ItemList;
 use faultline_study::problem::{Equation, mistakes};

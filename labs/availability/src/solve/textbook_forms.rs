@@ -2,7 +2,7 @@
 //!
 //! A sheet tries this only on a text that the notation refuses, so it changes the reading of no valid diagram.
 
-use faultline_model::block_diagram::Diagram;
+use faultline_model::reliability::block_diagram::Diagram;
 use faultline_study::solve::labelled::letter;
 
 use crate::settings::typed_notation::normalise;

@@ -1,7 +1,7 @@
 //! Shows the expected downtime as red days in a calendar year. The days that the last edit saved are dashed.
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::local_date::MONTHS;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::controls::lockable::{Lockable, lockable};
 use faultline_lab_kit::frame::STAGE_ID;
-use faultline_model::block_diagram::{Diagram, NotationError};
+use faultline_model::reliability::block_diagram::{Diagram, NotationError};
 use faultline_platform::browser;
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};

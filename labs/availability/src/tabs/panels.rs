@@ -2,11 +2,11 @@
 
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::controls::lockable::lockable;
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::ComponentResult;
-use faultline_model::maths::mtbf::{reliability, same_availability};
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::{Period, Tick};
+use faultline_model::reliability::availability::ComponentResult;
+use faultline_model::reliability::mtbf::{reliability, same_availability};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::format::{self, significant};
 use faultline_platform::query_values::parse_percent;
 use faultline_ui::slider::{Slider, slider};

@@ -1,6 +1,6 @@
 //! The results in the tab "This run": the expected downtime per period, and the further figures of the report.
 
-use faultline_model::tick::Period;
+use faultline_model::units::tick::Period;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{error_message, hint, panel, paragraph};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The simulated year: a timeline of outages, the same as a table, and the sample mean compared with the closed form.
 
-use faultline_model::maths::outages::{OutageTimeline, Simulation};
-use faultline_model::tick::Tick;
+use faultline_model::reliability::outages::{OutageTimeline, Simulation};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::fixed;
 use faultline_platform::local_date::MONTHS;
 use faultline_ui::table::{head, row, table};

@@ -3,11 +3,11 @@
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::theory::{Chapter, bar, chapters, figure_width};
-use faultline_model::block_diagram::{Block, BlockPath, Diagram, Rating, Spec};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::availability::evaluate;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Period;
+use faultline_model::reliability::availability::evaluate;
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Diagram, Rating, Spec};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::Period;
 use faultline_platform::digits::decimal;
 use faultline_platform::format::{self, join_words, pluralise};
 use faultline_platform::query_values::parse_percent;

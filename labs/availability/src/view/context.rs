@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::block_diagram::{Block, BlockPath, Edit};
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit};
 use yew::prelude::*;
 
 use crate::picture::highlight::Highlights;

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::block_diagram::{Block, Name, Rating, Spec};
-use faultline_model::calendar::Calendar;
-use faultline_model::maths::probability::Probability;
+use faultline_model::reliability::block_diagram::{Block, Name, Rating, Spec};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
 use faultline_platform::format;
 use faultline_platform::number::Quantity;
 use faultline_platform::query_values::{parse_builtin, parse_percent};

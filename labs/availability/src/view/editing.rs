@@ -9,7 +9,7 @@ use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::cues::use_on_cue;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::rest::Rest;
-use faultline_model::block_diagram::{BlockPath, Edit};
+use faultline_model::reliability::block_diagram::{BlockPath, Edit};
 use yew::prelude::*;
 
 use super::context::EditorContext;

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use faultline_lab_kit::controls::field;
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
-use faultline_model::block_diagram::{
+use faultline_model::reliability::block_diagram::standby::STANDBY_UNITS_MAX;
+use faultline_model::reliability::block_diagram::{
     Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name, Rating, Spec, Toward,
 };
 use faultline_platform::browser;

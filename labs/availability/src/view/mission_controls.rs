@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::block_diagram::rating::compact_hours;
-use faultline_model::block_diagram::{Name, Rating};
-use faultline_model::maths::mission::hours;
-use faultline_model::tick::{Tick, parse_duration};
+use faultline_model::reliability::block_diagram::rating::compact_hours;
+use faultline_model::reliability::block_diagram::{Name, Rating};
+use faultline_model::reliability::mission::hours;
+use faultline_model::units::tick::{Tick, parse_duration};
 use faultline_platform::digits::{in_hours, precise_percent, to_digits};
 use faultline_platform::number::{self, NumberError, Quantity};
 use faultline_ui::slider::{Slider, slider};

@@ -3,10 +3,10 @@
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::lockable::{Lockable, lockable};
 use faultline_lab_kit::controls::switch_field::switch_field;
-use faultline_model::block_diagram::{Name, Rating, Spec};
-use faultline_model::maths::mission::Mission;
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::reliability::block_diagram::{Name, Rating, Spec};
+use faultline_model::reliability::mission::Mission;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;

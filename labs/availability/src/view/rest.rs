@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::lazy_rest;
-use faultline_model::block_diagram::{Diagram, Edit, Edited};
+use faultline_model::reliability::block_diagram::{Diagram, Edit, Edited};
 use yew::Html;
 
 use super::context::{EditorContext, PlayProps};

@@ -1,8 +1,8 @@
 //! The toolbar at the selected block, and the edits behind its buttons.
 
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::block_diagram::standby::STANDBY_UNITS_MAX;
-use faultline_model::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name};
+use faultline_model::reliability::block_diagram::standby::STANDBY_UNITS_MAX;
+use faultline_model::reliability::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name};
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::widgets::{dynamic_text, placeholder};

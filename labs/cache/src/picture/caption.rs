@@ -1,8 +1,8 @@
 //! The captions of the caching lab's charts: what the current settings lead to, and why.
 
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, Mitigations};
-use faultline_model::caching::hits::HitCounts;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, Mitigations};
+use faultline_model::topics::caching::hits::HitCounts;
 use faultline_platform::format;
 
 use crate::run::{is_healthy, outage, warm_misses};
@@ -102,7 +102,7 @@ fn evicts(policy: EvictionPolicy) -> String {
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_model::tick::Tick;
+    use faultline_model::units::tick::Tick;
 
     use super::*;
     use crate::run::CacheRun;

@@ -4,8 +4,8 @@
 //! A square represents a number of requests. It is solid while the clients are waiting and crossed out once they have
 //! timed out.
 
-use faultline_model::caching::cold_start::{ColdStartOutcome, END_S, FLUSH_TIME_S, SecondStats};
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::cold_start::{ColdStartOutcome, END_S, FLUSH_TIME_S, SecondStats};
+use faultline_model::units::tick::Tick;
 use faultline_viz::avatar::{Expression, face};
 use faultline_viz::shapes::{label, rect, squares};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::hits::HitCounts;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::hits::HitCounts;
 use faultline_platform::format;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S};
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S};
 
 use super::slots::Score;
 use super::{CacheRun, outage};

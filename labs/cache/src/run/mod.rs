@@ -4,12 +4,12 @@ pub mod challenge;
 pub mod slots;
 pub mod timeline;
 
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cold_start::{self, ColdStartJob, ColdStartOutcome, SecondStats};
-use faultline_model::caching::hits::{HitCountJob, HitCounts, count};
 use faultline_model::job::{self, Job};
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cold_start::{self, ColdStartJob, ColdStartOutcome, SecondStats};
+use faultline_model::topics::caching::hits::{HitCountJob, HitCounts, count};
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 
 use self::slots::SlotsRun;
 use super::settings::{CacheConfig, CacheView};

@@ -1,8 +1,8 @@
 //! A few requests and edits under every eviction policy, and one instant of them.
 
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cache_aside::{self, CacheAsideConfig, Entry, Operation, Read, Step};
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cache_aside::{self, CacheAsideConfig, Entry, Operation, Read, Step};
+use faultline_model::units::tick::Tick;
 
 use super::timeline::INTERVAL;
 use crate::settings::presses::PHOTOS;

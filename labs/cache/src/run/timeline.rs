@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_model::caching::cold_start::END_S;
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::cold_start::END_S;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format;
 use faultline_viz::playback::Timeline;
 use faultline_viz::playback::event_list::index_from_events;

@@ -8,13 +8,13 @@ use faultline_lab_kit::settings::setting::{
     SettingValue, SliderSetting, TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cache_aside::Operation;
-use faultline_model::caching::cold_start::{ColdStartConfig, END_S, Mitigations, RATE_MAX};
-use faultline_model::caching::workload::{AccessPattern, Workload};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::caching::{capacity_for, hit_ratio};
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cache_aside::Operation;
+use faultline_model::topics::caching::cold_start::{ColdStartConfig, END_S, Mitigations, RATE_MAX};
+use faultline_model::topics::caching::formulas::{capacity_for, hit_ratio};
+use faultline_model::topics::caching::workload::{AccessPattern, Workload};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_count, parse_integer};
 

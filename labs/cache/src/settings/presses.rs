@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use faultline_lab_kit::page_state::PressableConfig;
 use faultline_lab_kit::settings::setting::{Control, SettingValue};
-use faultline_model::caching::cache_aside::Operation;
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::cache_aside::Operation;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 
 use super::{CacheConfig, CacheView, TYPED_MAX};

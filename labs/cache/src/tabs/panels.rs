@@ -3,12 +3,12 @@
 
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cache_aside::Step;
-use faultline_model::caching::cold_start::{CLIENT_TIMEOUT_US, ColdStartOutcome, END_S};
-use faultline_model::caching::hits::HitCounts;
-use faultline_model::maths::caching::measured_hit_ratio;
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cache_aside::Step;
+use faultline_model::topics::caching::cold_start::{CLIENT_TIMEOUT_US, ColdStartOutcome, END_S};
+use faultline_model::topics::caching::formulas::measured_hit_ratio;
+use faultline_model::topics::caching::hits::HitCounts;
+use faultline_model::units::tick::Tick;
 use faultline_platform::jobs;
 use faultline_ui::table::{Row, head, row, table};
 use faultline_ui::widgets::{hint, panel, paragraph, placeholder, status};

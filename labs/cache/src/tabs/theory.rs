@@ -1,7 +1,7 @@
 //! The main idea of the caching lab: the database sees only the misses, so it depends on the hit ratio.
 
 use faultline_lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
-use faultline_model::caching::cold_start::ColdStartOutcome;
+use faultline_model::topics::caching::cold_start::ColdStartOutcome;
 use faultline_platform::format::{format_thousands, percent_from_ppm};
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::page_state::{Action, Move, PageState, PressableConfig};
 use faultline_lab_tests::page::{Page, open, press};
-use faultline_model::caching::cache_aside::Operation;
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::cache_aside::Operation;
+use faultline_model::units::tick::Tick;
 
 use crate::CacheConfig;
 

@@ -1,6 +1,6 @@
 //! What the CAP lab adds to the description of its picture: the measures, and the corners of the triangle.
 
-use faultline_model::scenario::ms;
+use faultline_model::sim::scenario::ms;
 use faultline_viz::cluster::description::{SystemState, describe_system};
 
 use super::triangle::verdict_sentence;

@@ -2,9 +2,9 @@
 //! paid out or the time waited.
 
 use faultline_lab_kit::live::{ClusterLayout, Participant, Rect, TimeSeries, participant_name};
-use faultline_model::maths::latency::Latency;
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::cluster::draw::text_width;
 use faultline_viz::cluster::rift::RiftState;

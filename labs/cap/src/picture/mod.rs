@@ -9,7 +9,7 @@ pub mod staging;
 pub mod triangle;
 
 use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
 use faultline_viz::cluster::canvas::{Canvas, OverlayContext, Staging};
 use faultline_viz::cluster::cast::Cast;

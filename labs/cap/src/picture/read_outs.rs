@@ -3,7 +3,7 @@
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut};
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::rounded_ms;
 
 use crate::run::prices::{Harm, Price};

@@ -1,6 +1,6 @@
 //! The rule box beside the picture, which says what the triangles show.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::memo::memo;
 use faultline_ui::term::with_terms;
 use faultline_viz::cluster::canvas::Canvas;

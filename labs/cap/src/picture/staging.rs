@@ -1,7 +1,7 @@
 //! What the story adds to the CAP picture: the student's server, the side that it cannot see, a slow link and a timer.
 
 use faultline_lab_kit::live::{Participant, Rect};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Exercise, ViewOption};
 use faultline_viz::cluster::actions::held_link;
 use faultline_viz::cluster::canvas::{OverlayContext, Staging};

@@ -310,7 +310,7 @@ mod tests {
 
     use faultline_lab_kit::live::{LiveRun, user_actions};
     use faultline_lab_kit::page_state::scene;
-    use faultline_model::tick::Tick;
+    use faultline_model::units::tick::Tick;
     use faultline_viz::cluster::instant::RunKind;
     use faultline_viz::cluster::view_model::{ClusterRun, NEVER};
 

@@ -5,7 +5,7 @@ use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::problem::equation::Equation;
 use faultline_lab_kit::problem::{Expected, Part, Posed, Problem};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::prng::{SimRng, pick};
+use faultline_model::units::prng::{SimRng, pick};
 use faultline_viz::avatar::Expression;
 
 use super::picture::{Between, ClientSide, picture};
@@ -168,7 +168,7 @@ fn lost(conflict: Conflict, ap: &ConflictOutcome) -> Part {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::quorum_system::first;
+    use faultline_model::protocols::quorum_system::first;
 
     use super::*;
 

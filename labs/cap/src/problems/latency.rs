@@ -5,8 +5,8 @@ use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::problem::equation::Equation;
 use faultline_lab_kit::problem::{Expected, Part, Posed, Problem};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::prng::{SimRng, between, pick};
-use faultline_model::tick::Tick;
+use faultline_model::units::prng::{SimRng, between, pick};
+use faultline_model::units::tick::Tick;
 use faultline_viz::avatar::Expression;
 
 use super::picture::{Between, ClientSide, picture};

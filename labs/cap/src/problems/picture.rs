@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::problem::tiles::{self, Tile};
 use faultline_lab_kit::problem::{Figure, names};
-use faultline_model::quorum_system::members;
+use faultline_model::protocols::quorum_system::members;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::shapes::text;
 use yew::prelude::*;

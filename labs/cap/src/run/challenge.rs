@@ -4,8 +4,8 @@ use faultline_lab_kit::goals::values::millis;
 use faultline_lab_kit::goals::{Condition, Table};
 use faultline_lab_kit::sim::counterexample::goal;
 use faultline_lab_kit::sim::strings as labels;
-use faultline_model::checks::Property;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::checks::Property;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::duration_against;
 
 use super::{AllRuns, SideRun};

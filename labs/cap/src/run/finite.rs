@@ -7,11 +7,11 @@ use faultline_lab_kit::sim::finite::FiniteRun;
 use faultline_lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::why::Explained;
-use faultline_model::checks::{Property, Violation};
-use faultline_model::explain::RunFacts;
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::checks::{Property, Violation};
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 
 use super::verdict::{Reply, Response, Responses};
 use super::{CapRun, SideRun};

@@ -116,7 +116,7 @@ fn streak_in_partition(context: &GoalContext, title: &str, is_read: bool) -> u32
 mod tests {
     use faultline_lab_kit::live::{LiveRun, user_actions};
     use faultline_lab_kit::page_state::scene;
-    use faultline_model::tick::Tick;
+    use faultline_model::units::tick::Tick;
 
     use super::*;
     use crate::settings::CapConfig;

@@ -6,8 +6,8 @@ use faultline_lab_kit::live::{
 };
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::Leaderless;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::sim::trace::Trace;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::clients::Summarise;
 use faultline_viz::cluster::view_model::AnyTrace;
 

@@ -1,8 +1,8 @@
 //! What each system costs Ben in a live run: his everyday wait, and what a partition does to him. Both come from short runs.
 
 use faultline_lab_kit::live::{ClientResult, OpStatus};
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::tick::Tick;
 
 use super::register::{round_length, simulate};
 use crate::settings::{CapConfig, LIVE_NODES, Show, Side};

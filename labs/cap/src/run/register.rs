@@ -10,11 +10,11 @@ use faultline_lab_kit::live::{
     Participant, Speech, TimeSeries, ValueStyle, client_history, essential_hops, participant_name, single_value_server,
     with_clients,
 };
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
-use faultline_model::explain::{Elections, Explainable, RunFacts};
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::analysis::explain::{Elections, Explainable, RunFacts};
+use faultline_model::sim::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::sim::world::Setup;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::view_model::AnyTrace;
 use faultline_viz::names::Names;

@@ -5,9 +5,9 @@
 //! earlier successes are set aside only during a partition.
 
 use faultline_lab_kit::live::{Panel, UserActionKind};
-use faultline_model::fault_state::FaultState;
-use faultline_model::ids::Endpoint;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::fault_state::FaultState;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::{UserAction, fault_labels};
 use faultline_viz::cluster::instant::Instant;
 use faultline_viz::cluster::view_model::LabData;

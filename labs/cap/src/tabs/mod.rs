@@ -16,8 +16,8 @@ use faultline_lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_ta
 use faultline_lab_kit::sim::counterexample::goal::shorter_run;
 use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable};
 use faultline_lab_kit::sim::page::SimPage;
-use faultline_model::history::Command;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::Command;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::lazy_view;
 use faultline_ui::widgets::{hint, paragraph};

@@ -5,8 +5,8 @@ use faultline_lab_kit::page_state::PageState;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_tests::live::{LiveControls, Probe};
 use faultline_lab_tests::page::{Page, open};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::units::tick::Tick;
 
 use crate::CapConfig;
 

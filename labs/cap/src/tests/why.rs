@@ -3,8 +3,8 @@
 use faultline_lab_kit::why::explain_query;
 use faultline_lab_tests::why::check_theorem;
 use faultline_lab_tests::why::findings::{assert_says, check_offered, explain, verdict};
-use faultline_model::explain::AnomalyKind::LostWrite;
-use faultline_model::explain::{AnomalyKind, Verdict};
+use faultline_model::analysis::explain::AnomalyKind::LostWrite;
+use faultline_model::analysis::explain::{AnomalyKind, Verdict};
 use faultline_platform::query::encode_query;
 
 use crate::CapConfig;

@@ -7,7 +7,7 @@ use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::live::UserActionKind;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::scenario::Action;
+use faultline_model::sim::scenario::Action;
 use faultline_platform::content::ViewOption;
 use faultline_ui::text_field::InputValue;
 use faultline_viz::cluster::view_model::NEVER;

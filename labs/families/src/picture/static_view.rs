@@ -6,7 +6,7 @@ use faultline_lab_kit::clip::RunClip;
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::config_at;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_ui::lazy_view;
 use faultline_viz::playback::Timeline;

@@ -1,10 +1,10 @@
 //! The three lanes at one instant. The picture, its text alternative, the caption and the scorecard all read it.
 
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::{OpId, ShortStr};
-use faultline_model::protocol::StoredValue;
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::units::ids::{OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 
 use crate::run::Family;
 use crate::run::arrows::Arrow;

@@ -1,8 +1,8 @@
 //! The words in the picture, and its text alternative.
 
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::Endpoint;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 
 use super::view_model::{Client, ComparisonFrame, Item, LaneFrame, Role, Server, Status, written};

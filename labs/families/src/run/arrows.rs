@@ -3,11 +3,11 @@
 //! Retries, acknowledgements and the two rounds of a leaderless read-modify-write all share the arrow. Pings and
 //! elections have none.
 
-use faultline_model::ids::{Endpoint, OpId};
-use faultline_model::protocol::Protocol;
 use faultline_model::protocols::{leaderless, multi_leader, single_leader};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Payload, Trace};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Payload, Trace};
+use faultline_model::units::ids::{Endpoint, OpId};
+use faultline_model::units::tick::Tick;
 
 /// What a message between servers does for the clients' requests.
 #[derive(Debug, Clone, PartialEq)]

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_duration_in;
 
 use super::{FAMILIES, FamiliesRun, Measure, count};

@@ -1,7 +1,7 @@
 //! The lanes of the three designs, on one timeline.
 
-use faultline_model::scenario::AT_MAX;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::AT_MAX;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Timeline;
 
 use super::Family;

@@ -1,10 +1,10 @@
 //! The faults of a run over time, which all three designs share.
 
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, HoldTarget, Links, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind};
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{Action, HoldTarget, Links, Step};
+use faultline_model::sim::trace::{Event, EventKind};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::TimeSeries;
 
 use crate::settings::SITES;

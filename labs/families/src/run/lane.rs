@@ -1,14 +1,14 @@
 //! One design's run, reduced to what its lane of the picture needs.
 
-use faultline_model::checks::{WriteOrder, acked_write_lost, stale_read};
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::ids::OpId;
-use faultline_model::leadership::{LeadershipInterval, leadership_intervals_in};
-use faultline_model::protocol::{Protocol, StoredValue};
+use faultline_model::analysis::checks::{WriteOrder, acked_write_lost, stale_read};
+use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals_in};
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
-use faultline_model::world::{Simulator, run};
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::sim::protocol::{Protocol, StoredValue};
+use faultline_model::sim::trace::Trace;
+use faultline_model::sim::world::{Simulator, run};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::TimeSeries;
 
 use super::Family;

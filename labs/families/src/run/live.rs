@@ -2,12 +2,12 @@
 
 use faultline_lab_kit::live::{UserActionKind, combined_fingerprint, user_actions};
 use faultline_lab_kit::sim::live_params::config_at;
-use faultline_model::closed_loop::{Phase, ReplicaSnapshot, play};
-use faultline_model::ids::OpId;
-use faultline_model::protocol::Protocol;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
-use faultline_model::world::Run;
+use faultline_model::sim::closed_loop::{Phase, ReplicaSnapshot, play};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::Run;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::describe_action;
 
 use super::arrows::Purposeful;

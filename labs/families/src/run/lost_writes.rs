@@ -2,14 +2,14 @@
 //!
 //! The model's checker looks only at the final state, in which a client's later write has replaced its lost one.
 
-use faultline_model::history::Operation;
-use faultline_model::ids::OpId;
-use faultline_model::leadership::leadership_intervals_in;
+use faultline_model::analysis::leadership::leadership_intervals_in;
 use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::protocols::multi_leader::{MultiLeader, losses};
 use faultline_model::protocols::single_leader::SingleLeader;
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::world::Run;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::world::Run;
+use faultline_model::units::ids::OpId;
 
 /// Returns the writes that are missing from the log of the last leader to be elected.
 pub fn single_leader(_: &SingleLeader, run: &Run<SingleLeader>) -> Vec<OpId> {
@@ -46,8 +46,8 @@ fn acknowledged_writes(operations: &[Operation]) -> impl Iterator<Item = &Operat
 mod tests {
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_kit::sim::Experiment;
-    use faultline_model::checks::Property;
-    use faultline_model::world::run;
+    use faultline_model::analysis::checks::Property;
+    use faultline_model::sim::world::run;
     use faultline_platform::query::encode_query;
     use faultline_viz::narration::NarratedProtocol;
 

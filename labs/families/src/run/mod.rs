@@ -16,11 +16,11 @@ use faultline_lab_kit::sim::conflicts::CausalProtocol;
 use faultline_lab_kit::sim::message_styles::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
 use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::sim::{fingerprint, stored_at};
-use faultline_model::checks::Property;
-use faultline_model::protocol::StoredValue;
+use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::tick::Tick;
-use faultline_model::world::run;
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::sim::world::run;
+use faultline_model::units::tick::Tick;
 use faultline_viz::message_style::MessageStyle;
 
 use self::live::play_design;

@@ -1,6 +1,6 @@
 //! The scorecard's verdicts: how each design comes out of each case.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Timeline;
 
 use super::comparison::Comparison;

@@ -1,8 +1,8 @@
 //! The four cases of the scorecard, and the `run` setting that names one of them.
 
 use faultline_lab_kit::settings::setting::{Control, SettingValue};
-use faultline_model::scenario::{Step, ms, parse_steps};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Step, ms, parse_steps};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, choice_name, parse_choice};
 
 use super::FamiliesConfig;

@@ -1,9 +1,9 @@
 //! The clients of the lab's live run: what they send, and to which server.
 
-use faultline_model::closed_loop::{Request, RequestTarget, Round, RoundRequest};
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
-use faultline_model::world::{EVENTS_MAX, Setup};
+use faultline_model::sim::closed_loop::{Request, RequestTarget, Round, RoundRequest};
+use faultline_model::sim::scenario::Action;
+use faultline_model::sim::world::{EVENTS_MAX, Setup};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 
 use super::{Clients, FamiliesConfig};

@@ -18,8 +18,8 @@ use faultline_lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_ta
 use faultline_lab_kit::sim::page::{PageRun, SimPage};
 use faultline_lab_kit::sim::strings as labels;
 use faultline_lab_kit::sim::system::System;
-use faultline_model::history::Command;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::Command;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::widgets::{fold, hint, placeholder};
 use faultline_viz::cluster::view_model::NEVER;

@@ -1,7 +1,7 @@
 //! The main idea with which the Theory tab begins: what each design waits for, and what it may lose.
 
 use faultline_lab_kit::sections::theory::{Chapter, figure_width, main_idea};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Timeline;
 use faultline_viz::shapes::{Tone, chip, inert_picture, rect, text};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::checks::Property;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::checks::Property;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_viz::playback::Timeline;
 
@@ -181,7 +181,7 @@ fn a_hint_that_its_holder_has_overwritten_does_not_save_a_write() {
     let steps = "0 crash r1;5 partition r0 c0 | r1 r2 c1 c2;10 add c0 cart=milk;340 add c1 cart=eggs;460 heal";
     let config = faultline_lab_kit::page_state::scene::parse(&format!("between=20ms&acks=2&r=1&w=1&do={steps}"));
     let [.., leaderless] = crate::run::FamiliesRun::compute(&config).sides;
-    assert_eq!(leaderless.n_violations(faultline_model::checks::Property::NoAckedWriteLost), 1);
+    assert_eq!(leaderless.n_violations(faultline_model::analysis::checks::Property::NoAckedWriteLost), 1);
 }
 
 #[test]

@@ -16,7 +16,7 @@ use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::sim::limit::Limit;
 use faultline_lab_kit::sim::live_params::config_at;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
 use faultline_platform::embed;
 use faultline_ui::memo::memo;

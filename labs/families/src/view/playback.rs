@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::cues::use_has_moved;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::{Playhead, Timeline, use_timeline};
 use yew::prelude::*;
 

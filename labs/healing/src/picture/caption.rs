@@ -1,8 +1,8 @@
 //! Caption of the self-healing lab: what is happening at the playhead, or how the incident ended, and why.
 
-use faultline_model::kubernetes::{EventKind, INCIDENT_S, Incident, Settings};
-use faultline_model::placement::ring::node_label;
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::topics::kubernetes::{EventKind, INCIDENT_S, Incident, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::capitalised;
 
 use crate::run::control_loop::ControlLoop;

@@ -1,6 +1,6 @@
 //! The nodes with their pods and timers, and the arrows that bring requests to the ready pods.
 
-use faultline_model::kubernetes::{Action, Incident, NodeStatus, PodPhase, PodSnapshot, PodStatus};
+use faultline_model::topics::kubernetes::{Action, Incident, NodeStatus, PodPhase, PodSnapshot, PodStatus};
 use faultline_ui::icon;
 use faultline_viz::shapes::{
     SMALL, Tone, arrow, cross, lines, rect, rounded_rect, server_box_with_overshoot, straight, stroke, text,

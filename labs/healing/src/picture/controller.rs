@@ -1,6 +1,6 @@
 //! The control loop: its three stages, the heartbeats that it observes and the nodes that it acts on.
 
-use faultline_model::kubernetes::{Action, PODS_MAX, PodPhase};
+use faultline_model::topics::kubernetes::{Action, PODS_MAX, PodPhase};
 use faultline_viz::shapes::{SMALL, Tone, arrow, chip, cross, rect, rounded_rect, straight, stroke, text};
 use yew::prelude::*;
 

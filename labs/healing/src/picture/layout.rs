@@ -1,6 +1,6 @@
 //! Positions in the picture, in SVG units, for a wide frame and for a phone.
 
-use faultline_model::kubernetes::KubernetesOutcome;
+use faultline_model::topics::kubernetes::KubernetesOutcome;
 
 /// Height of the part of a node that has its name and its heartbeat.
 pub const FOOTER: i32 = 40;

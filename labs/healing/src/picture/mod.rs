@@ -12,8 +12,8 @@ mod wording;
 use std::rc::Rc;
 
 use faultline_lab_kit::editing::presses::{PressTarget, Presses};
-use faultline_model::kubernetes::Action;
-use faultline_model::tick::Tick;
+use faultline_model::topics::kubernetes::Action;
+use faultline_model::units::tick::Tick;
 use faultline_viz::shapes::{self, picture_size};
 use yew::prelude::*;
 

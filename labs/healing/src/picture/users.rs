@@ -1,6 +1,6 @@
 //! Ana, who stands for all users, and beside her the load on the pods or the state of the database.
 
-use faultline_model::kubernetes::Incident;
+use faultline_model::topics::kubernetes::Incident;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::shapes::{SMALL, Tone, chip, rect, text};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The words in the picture, and its text alternative. A list of labels runs from the longest to the shortest.
 
-use faultline_model::kubernetes::{NodeStatus, PodPhase, PodSnapshot};
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::topics::kubernetes::{NodeStatus, PodPhase, PodSnapshot};
 use faultline_platform::format::{counted, pluralise};
 
 use crate::run::ClusterMoment;

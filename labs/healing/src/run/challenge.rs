@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::kubernetes::INCIDENT_S;
+use faultline_model::topics::kubernetes::INCIDENT_S;
 
 use super::Run;
 use crate::settings::INCIDENTS;

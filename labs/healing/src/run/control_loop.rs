@@ -2,7 +2,7 @@
 //!
 //! One loop stands for several controllers of Kubernetes. It shows the one that has work to do.
 
-use faultline_model::kubernetes::{Incident, PodPhase};
+use faultline_model::topics::kubernetes::{Incident, PodPhase};
 
 use super::{ClusterMoment, Run};
 

@@ -1,6 +1,6 @@
 //! The history of a run up to the playhead: when requests failed, and what the recovery was waiting for.
 
-use faultline_model::kubernetes::{PodPhase, Version};
+use faultline_model::topics::kubernetes::{PodPhase, Version};
 
 use super::control_loop::Remedy;
 use super::{ClusterMoment, Run};

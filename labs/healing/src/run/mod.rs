@@ -9,11 +9,11 @@ pub mod report;
 use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_model::kubernetes::{
+use faultline_model::topics::kubernetes::{
     DetailedOutcome, Details, EventKind, Incident, KubernetesOutcome, PodPhase, PodSnapshot, PodStatus, Script,
     Settings, Snapshot, run_script,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::event_list;
 use faultline_viz::playback::trace_index::TraceIndex;
 

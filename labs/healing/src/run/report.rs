@@ -1,6 +1,6 @@
 //! Plain-text report of the self-healing lab. Cards, lessons and stories cite its lines, so they must not change.
 
-use faultline_model::kubernetes::EventKind;
+use faultline_model::topics::kubernetes::EventKind;
 
 use super::Run;
 use crate::strings::results;

@@ -8,8 +8,8 @@ use faultline_lab_kit::settings::setting::{
     TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::kubernetes::{INCIDENT_S, Incident, Script, Settings, Version};
-use faultline_model::tick::Tick;
+use faultline_model::topics::kubernetes::{INCIDENT_S, Incident, Script, Settings, Version};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::Choices;
 
 use self::presses::{format_actions, parse_actions};

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use faultline_lab_kit::page_state::PressableConfig;
-use faultline_model::kubernetes::closed_form::replaced_s;
-use faultline_model::kubernetes::{Action, PODS_MAX, TimedAction};
-use faultline_model::tick::Tick;
+use faultline_model::topics::kubernetes::closed_form::replaced_s;
+use faultline_model::topics::kubernetes::{Action, PODS_MAX, TimedAction};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 
 use super::{HealingConfig, RUN_MINUTES_MAX, seconds, whole_seconds};

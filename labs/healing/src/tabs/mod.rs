@@ -11,7 +11,7 @@ use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::run_pages::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
-use faultline_model::kubernetes::Incident;
+use faultline_model::topics::kubernetes::Incident;
 use faultline_platform::format;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{client_only, hint, panel, placeholder};

@@ -1,8 +1,8 @@
 //! The main idea of the self-healing lab: a control loop repairs the cluster, but each of its stages takes time.
 
 use faultline_lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
-use faultline_model::kubernetes::Settings;
-use faultline_model::kubernetes::closed_form::{detection_s, replaced_s};
+use faultline_model::topics::kubernetes::Settings;
+use faultline_model::topics::kubernetes::closed_form::{detection_s, replaced_s};
 use yew::prelude::*;
 
 use crate::strings::seconds_range;

@@ -3,8 +3,8 @@
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig, scene};
 use faultline_lab_tests::content::presets;
 use faultline_lab_tests::page::{Page, open, press};
-use faultline_model::kubernetes::Action as ClusterAction;
-use faultline_model::kubernetes::Action::{DeletePod, PowerOff, PowerOn, SetReplicas};
+use faultline_model::topics::kubernetes::Action as ClusterAction;
+use faultline_model::topics::kubernetes::Action::{DeletePod, PowerOff, PowerOn, SetReplicas};
 use faultline_platform::content;
 use faultline_platform::query::encode_query;
 

@@ -1,7 +1,7 @@
 //! One server as the others see it at one time. The picture, its caption and its description all ask here.
 
 use faultline_model::protocols::membership::{Belief, State};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserAction;
 
 use crate::run::faults::Faults;

@@ -1,6 +1,6 @@
 //! Draws how long the gaps between a healthy server's heartbeats are: a gap of k intervals needs k − 1 losses in a row.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{compact_percent, milliseconds};
 use faultline_viz::shapes::{SMALL, Tone, lines, rounded_rect, stroke, text};
 use yew::prelude::*;

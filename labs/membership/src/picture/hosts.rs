@@ -12,9 +12,9 @@ use faultline_lab_kit::live::{
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::ids::Endpoint;
-use faultline_model::scenario::{Action, HoldTarget, Links, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, HoldTarget, Links, Step};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{ViewOption, strip_terms};
 use faultline_ui::lazy_view;
 use faultline_viz::cluster::actions::UserAction;

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::editing::presses::{PressTarget, Presses, press_button};
 use faultline_lab_kit::live::Participant;
-use faultline_model::scenario::Action;
+use faultline_model::sim::scenario::Action;
 use faultline_ui::icon::{CLOCK, CRASH};
 use faultline_viz::cluster::actions::{link_between, name_action};
 use faultline_viz::cluster::canvas::{CanvasInput, Press};

@@ -1,7 +1,7 @@
 //! Draws the messages about the server that is followed: one probe, the spread of a rumour, or its heartbeats.
 
 use faultline_model::protocols::membership::State;
-use faultline_model::trace::DeliveryStatus;
+use faultline_model::sim::trace::DeliveryStatus;
 use faultline_viz::shapes::{SMALL, Tone, along, arrow, chip, straight};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 //! the rows and the histogram below them.
 
 use faultline_lab_kit::live::{MessageHop, Panel, Participant};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::milliseconds;
 use faultline_ui::icon::HEART;
 use faultline_ui::memo::memo;

@@ -128,7 +128,7 @@ pub fn length([from, to]: Wire) -> i32 {
 
 #[cfg(test)]
 mod tests {
-    use faultline_model::ids::REPLICAS_MAX;
+    use faultline_model::units::ids::REPLICAS_MAX;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::seconds;
 use faultline_ui::memo::memo;
 use faultline_viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};

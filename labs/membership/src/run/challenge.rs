@@ -3,8 +3,8 @@
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Bound, Condition, ConditionText, Table};
 use faultline_model::protocols::membership::CrashDetection;
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::tick::Tick;
 
 use super::MembershipRun;
 use crate::settings::MembershipConfig;

@@ -1,10 +1,10 @@
 //! The faults in force at one time, and the server that they single out.
 
 use faultline_lab_kit::live::{Participant, UserActionKind};
-use faultline_model::ids::Endpoint;
-use faultline_model::network::for_each_link;
-use faultline_model::scenario::{Action, HoldTarget, Links};
-use faultline_model::tick::Tick;
+use faultline_model::sim::network::for_each_link;
+use faultline_model::sim::scenario::{Action, HoldTarget, Links};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::{UserAction, is_link_down};
 
 /// A run's actions, seen from one time.

@@ -7,7 +7,7 @@ use faultline_lab_kit::sim::finite::FiniteRun;
 use faultline_lab_kit::sim::message_styles::MEMBERSHIP;
 use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserAction;
 use faultline_viz::cluster::instant::Instant;
 use faultline_viz::cluster::view_model::LabData;

@@ -1,8 +1,8 @@
 //! What the goals of the failure detector lab's live run count.
 
 use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus, UserActionKind};
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 
 use super::monitor::Monitor;
 use super::observations::LATE;

@@ -7,12 +7,12 @@ use faultline_lab_kit::live::{
     ClientResult, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph, OpStatus, Panel,
     Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
 };
-use faultline_model::closed_loop::{Phase, ReplicaSnapshot, Round, play};
 use faultline_model::protocols::membership::{Membership, MembershipViews, Message, State};
-use faultline_model::scenario::{AT_MAX, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
-use faultline_model::world::{EVENTS_MAX, Setup};
+use faultline_model::sim::closed_loop::{Phase, ReplicaSnapshot, Round, play};
+use faultline_model::sim::scenario::{AT_MAX, Step};
+use faultline_model::sim::trace::Trace;
+use faultline_model::sim::world::{EVENTS_MAX, Setup};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::milliseconds;
 use faultline_viz::cluster::clients::Summarise;
 use faultline_viz::cluster::view_model::{AnyTrace, LabData};

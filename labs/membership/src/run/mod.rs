@@ -13,8 +13,8 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sim::Experiment;
 use faultline_model::protocols::membership::Message;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Payload;
+use faultline_model::sim::trace::Payload;
+use faultline_model::units::tick::Tick;
 
 use self::record::ClusterRecord;
 use super::settings::MembershipConfig;

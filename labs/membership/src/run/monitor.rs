@@ -3,11 +3,11 @@
 //! The monitor is the fourth server of an ordinary run with fixed-timeout heartbeats. Only its own view is shown.
 
 use faultline_lab_kit::live::{TimeSeries, lost_at};
-use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::{MembershipViews, State, StateChange};
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord};
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use super::observations::{Mark, Transition, WatchVerdict, cause, detection, false_positive, last_transition, name};
 use crate::settings::MembershipConfig;

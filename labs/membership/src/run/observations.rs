@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use faultline_lab_kit::live::{Band, ClientResult, OpStatus, Participant, participant_name};
-use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::{CrashDetection, MembershipViews, State, StateChange};
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord};
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use crate::settings::DetectorKind;
 

@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::TimeSeries;
-use faultline_model::closed_loop::ReplicaSnapshot;
-use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::{Belief, Detector, Membership, MembershipViews, Message, Note, State};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};
-use faultline_model::world::{Run, run_watched};
+use faultline_model::sim::closed_loop::ReplicaSnapshot;
+use faultline_model::sim::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};
+use faultline_model::sim::world::{Run, run_watched};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use crate::settings::MembershipConfig;
 

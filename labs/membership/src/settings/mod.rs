@@ -9,15 +9,15 @@ use faultline_lab_kit::settings::setting::{
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
-use faultline_model::decimal::Decimal;
-use faultline_model::ids::REPLICAS_MAX;
-use faultline_model::maths::latency::Latency;
-use faultline_model::maths::membership::{Intervals, shortest_suspicion};
-use faultline_model::network::NetworkSetup;
+use faultline_model::protocols::membership::formulas::{Intervals, shortest_suspicion};
 use faultline_model::protocols::membership::large_cluster::NODES_MAX;
 use faultline_model::protocols::membership::{Detector, Membership, Swim};
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::ids::REPLICAS_MAX;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, millionths, parse_latency, steps_param};
 
 use super::strings;

@@ -5,8 +5,8 @@ use std::ops::Range;
 use faultline_lab_kit::live::user_actions;
 use faultline_lab_kit::page_state::PressableConfig;
 use faultline_lab_kit::sim::panels::forked;
-use faultline_model::scenario::{AT_MAX, Action, STEPS_MAX};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{AT_MAX, Action, STEPS_MAX};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::link_between;
 
 use super::MembershipConfig;

@@ -3,8 +3,8 @@
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::job::run;
-use faultline_model::maths::confidence::Mean;
 use faultline_model::protocols::membership::large_cluster::{CrashTrials, DetectionTimes};
+use faultline_model::statistics::confidence::Mean;
 use faultline_platform::jobs::{self, use_job_if};
 use faultline_ui::widgets::{hint, panel, paragraph, status};
 use yew::prelude::*;

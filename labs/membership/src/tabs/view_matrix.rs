@@ -6,9 +6,9 @@
 
 use std::fmt::Write;
 
-use faultline_model::ids::Endpoint;
 use faultline_model::protocols::membership::{MembershipViews, State};
-use faultline_model::tick::Tick;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::fault_state::ClusterState;
 use faultline_viz::shapes::text;
 use faultline_viz::strings::display_name;

@@ -7,7 +7,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, scene};
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::initial_config;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, ViewOption};
 use faultline_platform::format::{compact_percent, fixed, format_thousands, milliseconds};
 use faultline_ui::slider::{Slider, slider};

@@ -1,8 +1,8 @@
 //! The caption of a finite scenario: a sentence about the latest event that the picture shows.
 
-use faultline_model::history::{Command, Operation};
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation};
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::join_words;
 use faultline_viz::cluster::actions::{UserActionKind, describe_action_among};
 use faultline_viz::cluster::instant::Instant;

@@ -1,9 +1,9 @@
 //! Draws the clients of a data centre with what they say, and the buttons that change the cart.
 
 use faultline_lab_kit::editing::presses::PressTarget;
-use faultline_model::explain::AnomalyKind;
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::ShortStr;
+use faultline_model::analysis::explain::AnomalyKind;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::units::ids::ShortStr;
 use faultline_platform::format::join_words;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};

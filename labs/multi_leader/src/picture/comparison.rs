@@ -3,9 +3,9 @@
 
 use std::cmp::Ordering;
 
-use faultline_model::history::Value;
-use faultline_model::ids::ShortStr;
 use faultline_model::protocols::multi_leader::Conflicts;
+use faultline_model::sim::history::Value;
+use faultline_model::units::ids::ShortStr;
 use faultline_viz::shapes::{Tone, arrow, rect, rounded_rect, straight};
 use yew::prelude::*;
 

@@ -12,8 +12,8 @@ use faultline_lab_kit::live::{
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_ui::lazy_view;
 use faultline_viz::cluster::canvas::Canvas;

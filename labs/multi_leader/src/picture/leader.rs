@@ -1,8 +1,8 @@
 //! Draws a leader: its name, its values with their timestamps or version vectors, its followers and its faults.
 
 use faultline_lab_kit::editing::presses::PressTarget;
-use faultline_model::history::Command;
-use faultline_model::ids::ShortStr;
+use faultline_model::sim::history::Command;
+use faultline_model::units::ids::ShortStr;
 use faultline_viz::cluster::actions::fault_labels;
 use faultline_viz::cluster::view_model::Participant;
 use faultline_viz::names::Names;

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::editing::presses::{PressTarget, press_button};
 use faultline_model::protocols::multi_leader::Topology;
-use faultline_model::scenario::Action;
+use faultline_model::sim::scenario::Action;
 use faultline_ui::icon::{LINK, SCISSORS};
 use faultline_viz::cluster::actions::{is_link_down, link_between};
 use faultline_viz::cluster::canvas::Press;

@@ -13,9 +13,9 @@ mod values;
 
 use faultline_lab_kit::editing::presses::Presses;
 use faultline_model::protocols::multi_leader::Conflicts;
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
-use faultline_model::version::VersionVector;
+use faultline_model::protocols::version::VersionVector;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserAction;
 use faultline_viz::cluster::canvas::Press;
 use faultline_viz::cluster::draw::Utterance;

@@ -1,7 +1,7 @@
 //! Draws a value into the room that it has: a shopping cart as its goods, and anything else as text.
 
-use faultline_model::history::Value;
-use faultline_model::ids::ShortStr;
+use faultline_model::sim::history::Value;
+use faultline_model::units::ids::ShortStr;
 use faultline_viz::goods::{GOODS, good, placed};
 use faultline_viz::shapes::{SMALL, Tone, cross, disc, lines, path, rect, stroke};
 use yew::prelude::*;

@@ -5,8 +5,8 @@ use faultline_lab_kit::goals::{Bound, Condition, ConditionText, Table};
 use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::counterexample::goal;
 use faultline_lab_kit::sim::strings as labels;
-use faultline_model::history::Value;
 use faultline_model::protocols::multi_leader::Conflicts;
+use faultline_model::sim::history::Value;
 use faultline_platform::format::pluralise;
 
 use super::MultiLeaderRun;

@@ -1,8 +1,8 @@
 //! What a leader decides when two versions of a key meet.
 
-use faultline_model::ids::{OpId, ShortStr};
 use faultline_model::protocols::multi_leader::{Conflicts, Version};
-use faultline_model::tick::Tick;
+use faultline_model::units::ids::{OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 
 /// Two versions of a key that have met at a leader.
 pub struct Comparison {

@@ -10,7 +10,7 @@ use faultline_lab_kit::sim::message_styles::MULTI_LEADER;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_kit::sim::system::System;
 use faultline_model::protocols::multi_leader::Conflicts;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::instant::Instant;
 use faultline_viz::cluster::view_model::{LabData, NEVER};
 use faultline_viz::playback::Timeline;

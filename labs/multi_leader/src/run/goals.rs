@@ -1,7 +1,7 @@
 //! What the goals of the multi-leader lab's live run count.
 
 use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, UserActionKind, streak};
-use faultline_model::scenario::Action;
+use faultline_model::sim::scenario::Action;
 
 pub const COUNTERS: &[Counter] = &[
     Counter {

@@ -10,16 +10,16 @@ use faultline_lab_kit::live::{
     REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops,
     trace_fingerprint, with_clients,
 };
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
-use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::history::Value;
-use faultline_model::maths::latency::Latency;
-use faultline_model::network::NetworkSetup;
+use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
-use faultline_model::world::Setup;
+use faultline_model::sim::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::sim::history::Value;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::trace::Trace;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::view_model::{AnyTrace, LabData};
 use faultline_viz::names::Names;

@@ -15,18 +15,18 @@ use std::rc::Rc;
 use faultline_lab_kit::sim::client_stats::{ClientStats, Latencies};
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_kit::sim::stored_at;
-use faultline_model::checks::Property;
-use faultline_model::counterexample::{Scope, SearchSpec};
-use faultline_model::history::Operation;
-use faultline_model::ids::{Endpoint, MessageId, OpId, ShortStr};
-use faultline_model::maths::latency::Latency;
-use faultline_model::protocol::StoredValue;
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::{Scope, SearchSpec};
 use faultline_model::protocols::multi_leader::{Conflicts, Entry, Loss, Message, MultiLeader, Note, Version, losses};
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{Event, EventKind, MessageRecord, Payload, Trace};
-use faultline_model::version::Dot;
-use faultline_model::world::run;
+use faultline_model::protocols::version::Dot;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::protocol::StoredValue;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::trace::{Event, EventKind, MessageRecord, Payload, Trace};
+use faultline_model::sim::world::run;
+use faultline_model::units::ids::{Endpoint, MessageId, OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 
 use super::settings::{MultiConfig, TOPOLOGIES};
 
@@ -325,7 +325,11 @@ mod tests {
                 for conflict in run.stats.conflicts.iter() {
                     let vector = |op| run.accepted_write(op).expect("the write was accepted").version.vector();
                     let order = vector(conflict.first).compare(&vector(conflict.second));
-                    assert_eq!(order, faultline_model::version::CausalOrder::Concurrent, "seed {seed}, {rule}");
+                    assert_eq!(
+                        order,
+                        faultline_model::protocols::version::CausalOrder::Concurrent,
+                        "seed {seed}, {rule}"
+                    );
                 }
             }
         }

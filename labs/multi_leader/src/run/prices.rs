@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::page_state::scene;
 use faultline_model::protocols::multi_leader::Conflicts;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 
 use super::record::{RunRecord, Stored, items};

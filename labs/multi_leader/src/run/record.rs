@@ -4,16 +4,16 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::TimeSeries;
-use faultline_model::closed_loop::ReplicaSnapshot;
-use faultline_model::explain::{AnomalyKind, RunFacts};
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::ids::{Endpoint, OpId, ShortStr};
-use faultline_model::protocol::Protocol;
+use faultline_model::analysis::explain::{AnomalyKind, RunFacts};
 use faultline_model::protocols::multi_leader::{Conflicts, Entry, Message, MultiLeader, Note, Version};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};
-use faultline_model::version::VersionVector;
-use faultline_model::world::run_watched;
+use faultline_model::protocols::version::VersionVector;
+use faultline_model::sim::closed_loop::ReplicaSnapshot;
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};
+use faultline_model::sim::world::run_watched;
+use faultline_model::units::ids::{Endpoint, OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 
 use super::comparison::Comparison;
 use crate::settings::MultiConfig;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use faultline_lab_kit::live::live_facts;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts, timeouts};
-use faultline_model::explain::{AnomalyKind, Fact, Replacement, RunFacts};
-use faultline_model::history::{Command, Value};
+use faultline_model::analysis::explain::{AnomalyKind, Fact, Replacement, RunFacts};
 use faultline_model::protocols::multi_leader::Topology;
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 
 use crate::settings::MultiConfig;

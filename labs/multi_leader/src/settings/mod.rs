@@ -10,14 +10,14 @@ use faultline_lab_kit::settings::setting::{
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::latency::Latency;
-use faultline_model::network::{NetworkSetup, Sites};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
-use faultline_model::scenario::{Action, parse_steps};
-use faultline_model::tick::Tick;
-use faultline_model::version::{Dot, VersionVector};
-use faultline_model::world::{Routing, Setup};
+use faultline_model::protocols::version::{Dot, VersionVector};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::network::{NetworkSetup, Sites};
+use faultline_model::sim::scenario::{Action, parse_steps};
+use faultline_model::sim::world::{Routing, Setup};
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{
     Choices, millionths, n_clients, parse_count, parse_duration_in, parse_latency, steps_param,
@@ -389,7 +389,7 @@ impl fmt::Display for VectorCounts {
 mod tests {
     use expect_test::expect;
     use faultline_lab_tests::settings;
-    use faultline_model::version::CausalOrder;
+    use faultline_model::protocols::version::CausalOrder;
 
     use super::*;
 

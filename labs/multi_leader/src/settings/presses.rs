@@ -5,10 +5,10 @@ use std::ops::Range;
 use faultline_lab_kit::page_state::PressableConfig;
 use faultline_lab_kit::sim::limit::Limit;
 use faultline_lab_kit::sim::panels::forked;
-use faultline_model::history::{Command, Value};
-use faultline_model::ids::ShortStr;
-use faultline_model::scenario::{Action, ClientRequest, STEPS_MAX};
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::sim::scenario::{Action, ClientRequest, STEPS_MAX};
+use faultline_model::units::ids::ShortStr;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::actions::link_between;
 

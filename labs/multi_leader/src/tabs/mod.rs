@@ -15,8 +15,8 @@ use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_v
 use faultline_lab_kit::sim::page::SimPage;
 use faultline_lab_kit::solve::tab::{Offer, WorkingTab, solve_link};
 use faultline_lab_kit::solve::versions;
-use faultline_model::history::{Command, Value};
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Value};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::lazy_view;
 use faultline_ui::widgets::{client_only, panel, paragraph, placeholder};

@@ -3,7 +3,7 @@
 
 use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::strings as labels;
-use faultline_model::checks::Property;
+use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_ui::table::{Row, head, row, table, text};
 use faultline_ui::widgets::{hint, panel, paragraph};

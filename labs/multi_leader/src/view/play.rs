@@ -7,7 +7,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Action, Mode, PressableConfig};
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::protocols::multi_leader::Conflicts;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::icon;
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::cluster::actions::is_link_down;

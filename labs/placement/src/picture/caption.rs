@@ -1,9 +1,9 @@
 //! The caption of the sharding lab: how the chosen strategy spreads the load in the picture, and why.
 
-use faultline_model::placement::dataset::DataKind;
-use faultline_model::placement::ring::node_label;
-use faultline_model::placement::salt::SaltPosition;
-use faultline_model::placement::strategy::Strategy;
+use faultline_model::partitioning::placement::dataset::DataKind;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::partitioning::placement::salt::SaltPosition;
+use faultline_model::partitioning::placement::strategy::Strategy;
 use faultline_platform::format::{self, fixed, pluralise_large};
 
 use super::view_model::HOT;

@@ -1,6 +1,6 @@
 //! Renders the comparison of strategies as SVG: one lane per node, with key marks and load bars.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_ui::viewport::Viewport;
 use yew::prelude::*;
 

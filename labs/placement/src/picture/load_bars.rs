@@ -2,7 +2,7 @@
 //!
 //! Measures with nearly the same distribution share one chart, to avoid redundant charts.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use yew::prelude::*;
 
 use super::view_model::{HOT, busiest};

@@ -1,7 +1,7 @@
 //! The picture of a large run: each server's load under the selected strategy as a bar, against its fair share.
 
-use faultline_model::placement::ring::node_label;
-use faultline_model::placement::strategy::Strategy;
+use faultline_model::partitioning::placement::ring::node_label;
+use faultline_model::partitioning::placement::strategy::Strategy;
 use faultline_viz::avatar::Expression;
 use faultline_viz::shapes::{self, SMALL, Tone, lines, picture_size, rect, rounded_rect, stroke, text};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::goals::values::{one_of, whole};
 use faultline_lab_kit::goals::{Condition, ConditionText, Table};
-use faultline_model::placement::example::KeySet;
+use faultline_model::partitioning::placement::example::KeySet;
 use faultline_platform::format::pluralise;
 
 use super::super::run::PlacementRun;

@@ -11,11 +11,11 @@ use std::rc::Rc;
 use faultline_jobs::placement_job::{PlacementJob, PlacementTask, SampledKey};
 pub use faultline_jobs::placement_job::{PlacementResult, QueryKind};
 use faultline_model::job;
-use faultline_model::placement::fan_out::FanOut;
-use faultline_model::placement::load::{NodeLoad, ShardLoads};
-use faultline_model::placement::sizing;
-use faultline_model::placement::strategy::{Nodes, Strategy};
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::partitioning::placement::fan_out::FanOut;
+use faultline_model::partitioning::placement::load::{NodeLoad, ShardLoads};
+use faultline_model::partitioning::placement::sizing;
+use faultline_model::partitioning::placement::strategy::{Nodes, Strategy};
+use faultline_model::units::prng::{Fnv1a, base32_id};
 
 use super::picture::view_model::CELLS;
 use super::settings::{PlacementConfig, SizingInputs};

@@ -1,8 +1,8 @@
 //! The settings of the twelve-key example, and their values in URLs.
 
 use faultline_lab_kit::settings::setting::{Control, SettingValue};
-use faultline_model::placement::example::{Axis, ExampleOutcome, KeySet, Ranges, Workload, place};
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::partitioning::placement::example::{Axis, ExampleOutcome, KeySet, Ranges, Workload, place};
+use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::Choices;
 

@@ -7,13 +7,15 @@ use faultline_lab_kit::settings::setting::{
     state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::decimal::Decimal;
-use faultline_model::placement::access::Access;
-use faultline_model::placement::dataset::{DataKind, Dataset};
-use faultline_model::placement::example::SUB_KEYS_MAX;
-use faultline_model::placement::routing::{CLIENTS_MAX, MOVES_PER_MIN_MAX, OnWrongNode, REFRESH_S_MAX, Routing};
-use faultline_model::placement::salt::{SaltPosition, Salting};
-use faultline_model::placement::strategy::{Nodes, Strategy};
+use faultline_model::partitioning::placement::access::Access;
+use faultline_model::partitioning::placement::dataset::{DataKind, Dataset};
+use faultline_model::partitioning::placement::example::SUB_KEYS_MAX;
+use faultline_model::partitioning::placement::routing::{
+    CLIENTS_MAX, MOVES_PER_MIN_MAX, OnWrongNode, REFRESH_S_MAX, Routing,
+};
+use faultline_model::partitioning::placement::salt::{SaltPosition, Salting};
+use faultline_model::partitioning::placement::strategy::{Nodes, Strategy};
+use faultline_model::units::decimal::Decimal;
 use faultline_platform::number::Quantity;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_integer};

@@ -1,7 +1,7 @@
 //! The main idea of the Theory tab, with its figure from the example.
 
 use faultline_lab_kit::sections::theory::{self, Chapter};
-use faultline_model::placement::example::{Axis, N_SERVERS, Ranges};
+use faultline_model::partitioning::placement::example::{Axis, N_SERVERS, Ranges};
 use faultline_viz::shapes::{self, picture_size, text};
 use yew::prelude::*;
 

@@ -7,9 +7,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_lab_kit::controls::key_import_field::{KeyImport, KeyImportField, import_report, to_csv};
-use faultline_model::placement::key_import::{self, Reader};
-use faultline_model::placement::keys::Keys;
-use faultline_model::prng::{Fnv1a, base32_id};
+use faultline_model::partitioning::placement::key_import::{self, Reader};
+use faultline_model::partitioning::placement::keys::Keys;
+use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::browser::{IS_BROWSER, storage};
 use faultline_platform::query::truncate;
 use faultline_ui::notice::notice;

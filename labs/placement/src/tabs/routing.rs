@@ -1,8 +1,8 @@
 //! The request routing figure: compares the three routing approaches on the same requests while shards move.
 
 use faultline_lab_kit::sections::side_topic::SideTopic;
-use faultline_model::maths::routing::{stale_share, steady_state_hops};
-use faultline_model::placement::routing::{
+use faultline_model::partitioning::placement::routing::formulas::{stale_share, steady_state_hops};
+use faultline_model::partitioning::placement::routing::{
     self, DURATION_S, MOVES_FROM_S, MOVES_TO_S, OnWrongNode, Route, Routing, RoutingOutcome, RoutingStats,
 };
 use faultline_ui::widgets::status;

@@ -4,7 +4,7 @@ use faultline_lab_kit::controls::switch_field::setting_switch;
 use faultline_lab_kit::controls::{Controls, field};
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::placement::example::KeySet;
+use faultline_model::partitioning::placement::example::KeySet;
 use yew::prelude::*;
 
 use super::super::settings::PlacementConfig;

@@ -4,7 +4,7 @@ use faultline_lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
 use faultline_lab_kit::controls::{Controls, field};
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::placement::example::{N_SERVERS, TOTAL_WRITES};
+use faultline_model::partitioning::placement::example::{N_SERVERS, TOTAL_WRITES};
 use faultline_ui::icon;
 use yew::prelude::*;
 

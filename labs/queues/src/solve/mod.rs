@@ -3,8 +3,8 @@
 mod rate;
 
 use faultline_lab_kit::solve::drawing::{chip, drawing, server};
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::queueing::erlang_c;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::topics::queueing::formulas::erlang_c;
 use faultline_platform::digits::{precise_percent, six_digits};
 use faultline_platform::format::{pluralise, with_percent_sign};
 use faultline_platform::query;

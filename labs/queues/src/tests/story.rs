@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig};
 use faultline_lab_tests::page::{Page, open, press, set};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 
 use crate::QueuesConfig;

@@ -6,7 +6,7 @@ pub mod overlay;
 pub mod read_outs;
 
 use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::description::SystemState;

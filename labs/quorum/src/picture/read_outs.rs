@@ -1,7 +1,7 @@
 //! The four read-outs of the sliders: crashes survived, the two waits, and stale reads.
 
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{counted, rounded_ms};
 
 use crate::run::prices::{Prices, Situation, Staleness, stale_percent};

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::protocols::leaderless::Repair;
-use faultline_model::quorum_system::{Family, Quorum, QuorumSystem, VotingRules, letters};
+use faultline_model::protocols::quorum_system::{Family, Quorum, QuorumSystem, VotingRules, letters};
 
 use super::report::strict;
 use crate::settings::QuorumConfig;

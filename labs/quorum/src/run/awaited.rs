@@ -1,8 +1,8 @@
 //! The replicas that each quorum is expected to take in. With distances, they are the nearest that can answer.
 
-use faultline_model::fault_state::FaultState;
-use faultline_model::ids::Endpoint;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::fault_state::FaultState;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::{QuorumKind, Quorums, TimeSeries};
 
 use crate::settings::QuorumConfig;

@@ -1,10 +1,10 @@
 //! How replicas catch up, in a live or a finite run: who holds which hints, and when a missed write is sent again.
 
 use faultline_lab_kit::live::{Participant, TimeSeries};
-use faultline_model::ids::Endpoint;
 use faultline_model::protocols::leaderless::{Leaderless, Message, Replica};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Payload, Trace};
+use faultline_model::sim::trace::{DeliveryStatus, Payload, Trace};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
 
 const READ_REPAIR: Term = Term { text: "read repair", id: "read-repair", tone: Tone::Highlight };
@@ -115,7 +115,7 @@ impl CatchUp {
 fn shelves(replica: &Replica) -> Vec<Shelf> {
     let owners = replica.hints().fold(0, |set, (owner, _)| set | 1 << owner);
     let mut shelves: Vec<Shelf> = Vec::new();
-    for owner in faultline_model::quorum_system::members(owners) {
+    for owner in faultline_model::protocols::quorum_system::members(owners) {
         if let Some(last) = shelves.get_mut(SHELVES_MAX - 1) {
             last.owners.push(owner);
             continue;

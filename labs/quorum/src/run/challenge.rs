@@ -6,9 +6,9 @@ use faultline_lab_kit::goals::values::{decimal, percent, whole};
 use faultline_lab_kit::goals::{Condition, Table};
 use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::counterexample::goal;
-use faultline_model::checks::Property;
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::wars::Evaluated;
+use faultline_model::analysis::checks::Property;
+use faultline_model::protocols::leaderless::wars::Evaluated;
+use faultline_model::units::decimal::Decimal;
 use faultline_platform::query_values::parse_latency;
 
 use super::{ClosedForm, P99_PER_MILLE, report};

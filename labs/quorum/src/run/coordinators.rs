@@ -5,10 +5,10 @@
 //! therefore real links of the run: those of its coordinator.
 
 use faultline_lab_kit::live::Participant;
-use faultline_model::ids::Endpoint;
-use faultline_model::quorum_system::NAMED_MAX;
-use faultline_model::scenario::{Action, ClientRequest, Links, Step};
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::NAMED_MAX;
+use faultline_model::sim::scenario::{Action, ClientRequest, Links, Step};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use crate::settings::{N_MAX, QuorumConfig, SPARES_MAX};
 

@@ -7,13 +7,13 @@ use faultline_lab_kit::sim::finite::FiniteRun;
 use faultline_lab_kit::sim::message_styles::LEADERLESS;
 use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
-use faultline_model::explain::RunFacts;
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::protocol::Protocol;
+use faultline_model::analysis::explain::RunFacts;
 use faultline_model::protocols::leaderless::Leaderless;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
-use faultline_model::world::{Setup, Simulator};
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::{Setup, Simulator};
+use faultline_model::units::tick::Tick;
 use faultline_viz::captions::result_sentence;
 use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
@@ -164,8 +164,8 @@ mod tests {
                 replay.0(&model.panels[0], &finite.layouts[0], &snapshot, end).utterances[0].speech.text.to_lowercase();
             let events =
                 recording.events().iter().map(|event| faultline_viz::captions::event_caption(recording, event));
-            let labels =
-                (0..recording.messages().len() as u32).map(|id| recording.label(faultline_model::ids::MessageId(id)));
+            let labels = (0..recording.messages().len() as u32)
+                .map(|id| recording.label(faultline_model::units::ids::MessageId(id)));
             let [events, labels] = [events.collect::<String>(), labels.collect()];
             for text in [bubble, model.results[0].caption.clone(), model.explain_at(0, end), events, labels] {
                 assert!(text.contains(said) && !text.contains(unsaid), "{text}");

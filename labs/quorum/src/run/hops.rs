@@ -1,11 +1,11 @@
 //! The messages of a live run, as the picture draws them.
 
 use faultline_lab_kit::live::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle, lost_at};
-use faultline_model::history::Value;
-use faultline_model::ids::{Endpoint, OpId};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::sim::history::Value;
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::units::ids::{Endpoint, OpId};
+use faultline_model::units::tick::Tick;
 
 use super::coordinators::Coordinators;
 

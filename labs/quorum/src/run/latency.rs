@@ -1,9 +1,9 @@
 //! How long reads and writes take if each replica has its own latency.
 
 use faultline_model::protocols::leaderless::Repair;
-use faultline_model::quorum_system::{letters, members};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::{letters, members};
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::join_words;
 
 use super::report::strict;

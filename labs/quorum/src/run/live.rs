@@ -7,12 +7,12 @@ use faultline_lab_kit::live::{
     TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, participant_name, trace_fingerprint,
 };
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::closed_loop::play_timed;
-use faultline_model::explain::{Elections, RunFacts};
+use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::leaderless::{Leaderless, Version};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::sim::closed_loop::play_timed;
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::trace::Trace;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 use faultline_viz::cluster::view_model::{AnyTrace, LabData, TextCard};
 use faultline_viz::names::Names;

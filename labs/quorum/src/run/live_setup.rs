@@ -1,11 +1,11 @@
 //! What the simulator is given for a live run: the protocol, the clients' workload and the timing.
 
 use faultline_lab_kit::live::{LiveWords, with_clients};
-use faultline_model::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing};
-use faultline_model::maths::latency::Latency;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing};
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 
 use super::coordinators::Coordinators;

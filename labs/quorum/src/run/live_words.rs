@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::live::{LiveStrings, LiveViewModel, LiveWords, MONOTONIC_READS, READ_WRITE_GUARANTEES};
 use faultline_lab_kit::sim::live_params::config_at;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::{ClosedForm, report};
 use crate::settings::QuorumConfig;

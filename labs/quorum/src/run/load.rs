@@ -1,6 +1,6 @@
 //! The size and the load of the quorums, with the working.
 
-use faultline_model::quorum_system::{Family, Load, letters, members};
+use faultline_model::protocols::quorum_system::{Family, Load, letters, members};
 use faultline_platform::format::{join_words, percent_number, pluralise, with_percent_sign};
 
 use super::analysis::Analysis;

@@ -26,16 +26,16 @@ use std::cell::RefCell;
 
 use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::block_diagram::Spec;
-use faultline_model::checks::Property;
-use faultline_model::counterexample::SearchSpec;
-use faultline_model::maths::confidence::Proportion;
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::quorum::{availability, availability_by_size, sampled_availability};
-use faultline_model::maths::staleness::within_k;
-use faultline_model::maths::wars::{Evaluated, Samples};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::SearchSpec;
+use faultline_model::protocols::leaderless::staleness::within_k;
+use faultline_model::protocols::leaderless::wars::{Evaluated, Samples};
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
-use faultline_model::quorum_system::{Family, first};
+use faultline_model::protocols::quorum_system::formulas::{availability, availability_by_size, sampled_availability};
+use faultline_model::protocols::quorum_system::{Family, first};
+use faultline_model::reliability::block_diagram::Spec;
+use faultline_model::statistics::confidence::Proportion;
+use faultline_model::statistics::probability::Probability;
 
 use self::analysis::Analysis;
 use super::settings::QuorumConfig;

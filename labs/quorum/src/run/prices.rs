@@ -5,13 +5,13 @@
 use faultline_lab_kit::live::standing_faults;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sim::scenario::{Scenario, SimConfig};
-use faultline_model::closed_loop::play_timed;
-use faultline_model::history::Operation;
-use faultline_model::maths::quorum_round::QuorumRound;
+use faultline_model::protocols::leaderless::quorum_round::QuorumRound;
 use faultline_model::protocols::leaderless::{Distances, Repair};
-use faultline_model::scenario::{Action, Step};
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::closed_loop::play_timed;
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::scenario::{Action, Step};
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{fixed, percent};
 
 use super::analysis::Analysis;

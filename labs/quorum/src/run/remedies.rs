@@ -1,10 +1,10 @@
 //! The changes that "Why?" offers in the quorum lab, each with its price.
 
 use faultline_lab_kit::why::{Case, Remedy, conflicts, timeouts};
-use faultline_model::explain::{AnomalyKind, Fact, Shortfall};
-use faultline_model::history::Command;
+use faultline_model::analysis::explain::{AnomalyKind, Fact, Shortfall};
 use faultline_model::protocols::leaderless::{Distances, Repair};
-use faultline_model::quorum_system::letters;
+use faultline_model::protocols::quorum_system::letters;
+use faultline_model::sim::history::Command;
 use faultline_platform::format::{counted, fixed, pluralise};
 
 use super::prices::{Prices, Situation};

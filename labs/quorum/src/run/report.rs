@@ -2,11 +2,11 @@
 
 use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::sim::{Experiment, strings};
-use faultline_model::maths::confidence::Proportion;
-use faultline_model::maths::latency::Latency;
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::quorum::min_overlap;
-use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
+use faultline_model::protocols::leaderless::wars::{Evaluated, Published, Quantile, published};
+use faultline_model::protocols::quorum_system::formulas::min_overlap;
+use faultline_model::sim::latency::Latency;
+use faultline_model::statistics::confidence::Proportion;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::format::{self, format_thousands, latency, rounded};
 
 use super::{ClosedForm, K_VALUES, analysis, consistent_anywhere, load, prices, within_versions};

@@ -3,13 +3,13 @@
 use faultline_lab_kit::live::{Participant, ServerView, TimeSeries, ValueStyle, participant_name};
 use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::replay::{change_times, has_several_keys};
-use faultline_model::checks::Property;
-use faultline_model::history::{Operation, Value};
-use faultline_model::ids::ShortStr;
+use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::leaderless::{Conflicts, Replica, Version};
 use faultline_model::protocols::versions::merged;
-use faultline_model::scenario::ms;
-use faultline_model::world::Simulator;
+use faultline_model::sim::history::{Operation, Value};
+use faultline_model::sim::scenario::ms;
+use faultline_model::sim::world::Simulator;
+use faultline_model::units::ids::ShortStr;
 use faultline_viz::cluster::view_model::TextCard;
 
 use super::catch_up::CatchUp;

@@ -1,7 +1,7 @@
 //! The anomalies at which Play pauses if the replicas have distances. The read-outs announce all the others.
 
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, Reason, RunFacts};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, Reason, RunFacts};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::is_fault;
 
 use super::prices::{Prices, Situation, Staleness};

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use faultline_lab_kit::live::live_facts;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts};
-use faultline_model::explain::{Anomaly, AnomalyKind, Fact, RunFacts};
-use faultline_model::history::Command;
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, RunFacts};
 use faultline_model::protocols::leaderless::Repair;
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::Command;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 
 use super::remedies::{self, CAUSAL};
 use super::surprises::surprises;

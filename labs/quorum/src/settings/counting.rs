@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::settings::setting::{Control, SettingValue, SliderSetting};
 use faultline_lab_kit::sim::live_params::live_setting;
-use faultline_model::quorum_system::{NOTATION_CHARS_MAX, Quorum, QuorumSystem, first, letters};
-use faultline_model::scenario::{Action, parse_steps};
+use faultline_model::protocols::quorum_system::{NOTATION_CHARS_MAX, Quorum, QuorumSystem, first, letters};
+use faultline_model::sim::scenario::{Action, parse_steps};
 use faultline_platform::query::QueryParams;
 use faultline_platform::query_values::{parse_count, steps_param};
 

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::settings::setting::{Control, SettingValue};
 use faultline_model::protocols::leaderless::Distances;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{parse_duration_in, parse_integer, steps_param};
 

@@ -11,14 +11,14 @@ use faultline_lab_kit::settings::setting::{
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::latency::{Latency, Leg};
-use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair};
-use faultline_model::quorum_system::RoundTrips;
-use faultline_model::tick::Tick;
-use faultline_model::version::COUNTED_MAX;
-use faultline_model::world::Setup;
+use faultline_model::protocols::quorum_system::RoundTrips;
+use faultline_model::protocols::version::COUNTED_MAX;
+use faultline_model::sim::latency::{Latency, Leg};
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::world::Setup;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::number::Quantity;
 use faultline_platform::query::QueryParams;
 use faultline_platform::query_values::{
@@ -32,7 +32,7 @@ use self::round_trips::RoundTripsSetting;
 use super::strings;
 
 /// Maximum replication factor N.
-pub const N_MAX: u8 = faultline_model::maths::quorum::N_MAX;
+pub const N_MAX: u8 = faultline_model::protocols::quorum_system::formulas::N_MAX;
 /// Maximum number of spare replicas.
 pub const SPARES_MAX: u8 = 3;
 /// Maximum coordinator timeout.
@@ -452,7 +452,7 @@ impl Config for QuorumConfig {
 mod tests {
     use expect_test::expect;
     use faultline_lab_tests::settings;
-    use faultline_model::checks::Property;
+    use faultline_model::analysis::checks::Property;
 
     use super::*;
 

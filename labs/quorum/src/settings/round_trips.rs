@@ -1,9 +1,9 @@
 //! The setting `rtt`: a latency for each replica, in place of the network's.
 
 use faultline_lab_kit::settings::setting::{Control, SettingValue};
-use faultline_model::quorum_system::{NAMED_MAX, RoundTrips, letters};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::{NAMED_MAX, RoundTrips, letters};
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_duration_in;
 
 use super::{N_MAX, QuorumConfig};

@@ -1,6 +1,6 @@
 //! The probability that a quorum is up, as a sum over the number of replicas that are up.
 
-use faultline_model::maths::probability::Probability;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::{precise_percent, six_digits, to_digits};
 use faultline_platform::format::significant;
 use faultline_study::problem::{Equation, Mistake, mistakes};

@@ -1,6 +1,6 @@
 //! Solves exercises in which any W or R of N replicas are a quorum.
 
-use faultline_model::maths::probability::Probability;
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::query;
 use faultline_study::problem::{Equation, mistakes};
 use faultline_study::solve::{Answer, FieldError, Givens, Run, Solution, Solved, Worked, read};

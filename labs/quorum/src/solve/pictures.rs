@@ -1,7 +1,7 @@
 //! The pictures of the lab's sheets: equal replicas with their worst case, and replicas with votes on their sides.
 
 use faultline_lab_kit::solve::drawing::{chip, drawing, name_width, rift, room, server};
-use faultline_model::quorum_system::{first, members};
+use faultline_model::protocols::quorum_system::{first, members};
 use faultline_platform::format::{join_words, pluralise};
 use faultline_study::problem::Figure;
 use faultline_study::solve::labelled::letter;

@@ -2,7 +2,7 @@
 //!
 //! The model's notation knows only the letters A to P, so other names are replaced by letters before it parses them.
 
-use faultline_model::quorum_system::{NAMED_MAX, Quorum, letters};
+use faultline_model::protocols::quorum_system::{NAMED_MAX, Quorum, letters};
 use faultline_platform::format::join_words;
 use faultline_platform::query::truncate;
 use faultline_study::solve::Refusal;

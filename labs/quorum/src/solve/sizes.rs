@@ -1,6 +1,6 @@
 //! The rules about R and W, which are the same whether they count replicas or votes.
 
-use faultline_model::quorum_system::VotingRules;
+use faultline_model::protocols::quorum_system::VotingRules;
 use faultline_platform::format::{capitalised, join_words};
 use faultline_study::problem::{Equation, mistakes};
 use faultline_study::solve::{Answer, FieldError, Given, Givens, Solution, Worked, read};

@@ -1,6 +1,6 @@
 //! A quorum system as an exercise gives it: by votes, or as sets.
 
-use faultline_model::quorum_system::{Family, NAMED_MAX, Quorum, letters, members};
+use faultline_model::protocols::quorum_system::{Family, NAMED_MAX, Quorum, letters, members};
 use faultline_platform::format::join_words;
 use faultline_platform::query;
 use faultline_study::solve::{FieldError, Given, Givens, Refusal, Run, Solution, labelled};

@@ -3,12 +3,12 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use faultline_model::ids::Endpoint;
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::quorum::availability_by_size;
-use faultline_model::quorum_system::{Family, first, members};
-use faultline_model::scenario::{Action, Links, Step, write_steps};
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::formulas::availability_by_size;
+use faultline_model::protocols::quorum_system::{Family, first, members};
+use faultline_model::sim::scenario::{Action, Links, Step, write_steps};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{counted, join_words, pluralise};
 use faultline_study::problem::lists::SetList;
 use faultline_study::problem::{Equation, Expected, mistakes};

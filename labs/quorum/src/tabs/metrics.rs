@@ -3,8 +3,8 @@
 use faultline_lab_kit::controls::field;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::theory::folded;
-use faultline_model::maths::confidence::Proportion;
-use faultline_model::maths::wars::{Evaluated, Published, Quantile, published};
+use faultline_model::protocols::leaderless::wars::{Evaluated, Published, Quantile, published};
+use faultline_model::statistics::confidence::Proportion;
 use faultline_platform::format;
 use faultline_platform::format::latency;
 use faultline_ui::table::{Row, head, row, table};

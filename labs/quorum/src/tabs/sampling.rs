@@ -7,7 +7,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_model::maths::wars::Evaluated;
+use faultline_model::protocols::leaderless::wars::Evaluated;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

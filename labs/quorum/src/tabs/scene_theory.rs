@@ -1,11 +1,11 @@
 //! The chapters of Theory about a scene whose replicas have distances. They have the figures of its read-outs.
 
 use faultline_lab_kit::sections::theory::{Chapter, figure_width};
-use faultline_model::maths::quorum::is_overlapping;
-use faultline_model::maths::quorum_round::QuorumRound;
 use faultline_model::protocols::leaderless::Distances;
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::protocols::leaderless::quorum_round::QuorumRound;
+use faultline_model::protocols::quorum_system::formulas::is_overlapping;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::rounded_ms;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;

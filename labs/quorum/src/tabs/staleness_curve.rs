@@ -1,9 +1,9 @@
 //! The t-visibility chart: the share of consistent reads by time since the write, with its confidence band and the
 //! published values.
 
-use faultline_model::decimal::Decimal;
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::wars::{Evaluated, Point, Published};
+use faultline_model::protocols::leaderless::wars::{Evaluated, Point, Published};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::decimal::Decimal;
 use faultline_viz::chart::{Axis, Chart, Marker, Series, chart};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The drawings of the Theory tab: the worst case of an overlap, and the chance of a stale read.
 
 use faultline_lab_kit::sections::theory::drawing;
-use faultline_model::maths::quorum::is_overlapping;
-use faultline_model::maths::wars::Evaluated;
+use faultline_model::protocols::leaderless::wars::Evaluated;
+use faultline_model::protocols::quorum_system::formulas::is_overlapping;
 use faultline_platform::format::{fixed, percent, pluralise};
 use faultline_viz::cluster::draw::card;
 use faultline_viz::cluster::view_model::{ValueCard, ValueStyle};

@@ -5,7 +5,7 @@ use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::live::Probe;
 use faultline_lab_tests::outcomes::guide;
 use faultline_lab_tests::page::{Page, offered_values, open};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::{content, embed};
 use faultline_viz::cluster::actions::UserActionKind;
 

@@ -7,10 +7,10 @@ use faultline_lab_tests::laws::cluster::{self, Cluster, has_skew, has_stale_read
 use faultline_lab_tests::laws::reachability::neighbours;
 use faultline_lab_tests::laws::requests::Request;
 use faultline_lab_tests::laws::{self, Law, given};
-use faultline_model::ids::Endpoint;
-use faultline_model::maths::latency::Latency;
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::latency::Latency;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use crate::QuorumConfig;
 

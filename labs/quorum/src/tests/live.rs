@@ -4,7 +4,7 @@ use faultline_lab_kit::cluster_page::dispatch::{ActionTime, record_pause};
 use faultline_lab_kit::live::unaided::unaided_counts;
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use crate::QuorumConfig;
 

@@ -2,7 +2,7 @@
 
 use faultline_lab_tests::page::{open, set};
 use faultline_lab_tests::run_limits::{LATER, assert_caption, crash, open_live};
-use faultline_model::scenario::STEPS_MAX;
+use faultline_model::sim::scenario::STEPS_MAX;
 use faultline_platform::query::QUERY_MAX;
 
 use crate::QuorumConfig;

@@ -8,9 +8,9 @@ use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Explained, explain_query};
 use faultline_lab_tests::live::{LiveControls, Probe};
 use faultline_lab_tests::page::{Page, open, press};
-use faultline_model::prng::{between, pick, stream};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::units::prng::{between, pick, stream};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 
 use crate::QuorumConfig;

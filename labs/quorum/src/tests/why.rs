@@ -4,8 +4,10 @@ use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::why::{Explained, Question, Subject, inquire};
 use faultline_lab_tests::why::check_theorem;
 use faultline_lab_tests::why::findings::{assert_says, check_offered, explain, verdict};
-use faultline_model::explain::AnomalyKind::{FailedRead, FailedWrite, LostWrite, NonMonotonicRead, StaleRead};
-use faultline_model::explain::{Anomaly, AnomalyKind, Verdict};
+use faultline_model::analysis::explain::AnomalyKind::{
+    FailedRead, FailedWrite, LostWrite, NonMonotonicRead, StaleRead,
+};
+use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Verdict};
 use faultline_model::job;
 use faultline_platform::query::encode_query;
 

@@ -6,7 +6,7 @@ use faultline_lab_kit::live::LiveWords;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, Phase};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::maths::quorum::is_overlapping;
+use faultline_model::protocols::quorum_system::formulas::is_overlapping;
 use faultline_platform::content::ViewOption;
 use faultline_ui::term::with_terms;
 use faultline_ui::text_field::InputValue;

@@ -5,9 +5,9 @@ pub mod layout;
 pub mod overlay;
 
 use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
-use faultline_model::ids::Endpoint;
-use faultline_model::scenario::{Action, Links, Step};
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::{Action, Links, Step};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::cluster::description::SystemState;
 use yew::Html;

@@ -2,10 +2,10 @@
 
 use faultline_lab_kit::live::server_list;
 use faultline_lab_kit::why::Milestone;
-use faultline_model::closed_loop::{Phase, Round, play};
 use faultline_model::protocols::raft::{InitialLogs, Raft};
-use faultline_model::tick::Tick;
-use faultline_model::world::{EVENTS_MAX, Setup};
+use faultline_model::sim::closed_loop::{Phase, Round, play};
+use faultline_model::sim::world::{EVENTS_MAX, Setup};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::{Term, Tone};
 
 use super::history::{ClusterHistory, Election, Status};

@@ -11,8 +11,8 @@ use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::why::Explained;
 use faultline_model::protocols::raft::Raft;
-use faultline_model::trace::Recording;
-use faultline_model::world::{Setup, Simulator};
+use faultline_model::sim::trace::Recording;
+use faultline_model::sim::world::{Setup, Simulator};
 use faultline_ui::lazy_view;
 use faultline_viz::cluster::view_model::LabData;
 

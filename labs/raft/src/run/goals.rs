@@ -1,7 +1,7 @@
 //! The goals of the Raft lab's live run.
 
 use faultline_lab_kit::live::{ClientResult, Counter, GoalContext, GoalStep, OpStatus};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use crate::settings::RULES;
 

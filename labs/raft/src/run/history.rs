@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{LiveViewModel, ServerView, TimeSeries};
-use faultline_model::history::Operation;
-use faultline_model::ids::OpId;
 use faultline_model::protocols::raft::{Note, Raft, Replica, Role};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{EventKind, Trace};
-use faultline_model::world::{Setup, Simulator};
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::trace::{EventKind, Trace};
+use faultline_model::sim::world::{Setup, Simulator};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 /// The minimum and maximum number of log indexes in the picture.
 const N_SLOTS: (usize, usize) = (7, 13);

@@ -9,12 +9,12 @@ use faultline_lab_kit::live::{
     READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history, explain_from_facts, leader_workload,
     message_hops, trace_fingerprint, with_clients,
 };
-use faultline_model::closed_loop::{Phase, Request, Round, play};
-use faultline_model::explain::{Elections, RunFacts};
-use faultline_model::leadership::leadership_intervals_in;
+use faultline_model::analysis::explain::{Elections, RunFacts};
+use faultline_model::analysis::leadership::leadership_intervals_in;
 use faultline_model::protocols::raft::{AppendResult, Message, Raft, SafetyRules};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Trace;
+use faultline_model::sim::closed_loop::{Phase, Request, Round, play};
+use faultline_model::sim::trace::Trace;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_viz::cluster::view_model::{AnyTrace, LabData};
 use faultline_viz::names::Names;

@@ -13,11 +13,11 @@ mod timeouts;
 mod why;
 
 use faultline_lab_kit::sim::Experiment;
-use faultline_model::checks::{Property, one_leader};
-use faultline_model::counterexample::{DeepSearch, Scope, SearchSpec};
-use faultline_model::leadership::{leadership_intervals, without_able_leader};
+use faultline_model::analysis::checks::{Property, one_leader};
+use faultline_model::analysis::counterexample::{DeepSearch, Scope, SearchSpec};
+use faultline_model::analysis::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::protocols::raft::Raft;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use super::settings::RaftConfig;
 

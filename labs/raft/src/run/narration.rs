@@ -1,10 +1,10 @@
 //! Puts a Raft run into words: captions for elections and log repair, labels for roles, and each client's result.
 
 use faultline_lab_kit::live::{CompletedOp, Participant, TimeSeries, participant_name, server_list};
-use faultline_model::history::Operation;
 use faultline_model::protocols::raft::{Note, Raft, VoteRejection};
-use faultline_model::tick::Tick;
-use faultline_model::trace::{EventKind, Trace};
+use faultline_model::sim::history::Operation;
+use faultline_model::sim::trace::{EventKind, Trace};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
 
 use super::history::{ClusterHistory, Election, Status};

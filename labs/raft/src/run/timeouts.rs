@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::why::Remedy;
 use faultline_lab_kit::why::timeouts::{better_network, more_servers, round_trip};
-use faultline_model::scenario::ms;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 
 use super::why::ALL_RULES;
 use crate::settings::{ELECTION_TIMEOUT_MIN, HEARTBEAT_RANGE, RaftConfig, SERVERS_MAX};

@@ -6,7 +6,7 @@ use faultline_lab_kit::live::{LiveViewModel, live_facts};
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Case, Explained, Milestone, Remedy};
-use faultline_model::explain::{Fact, RunFacts, Shortfall};
+use faultline_model::analysis::explain::{Fact, RunFacts, Shortfall};
 
 use super::history::ClusterHistory;
 use super::{elections, timeouts};

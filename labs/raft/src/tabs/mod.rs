@@ -12,11 +12,11 @@ use faultline_lab_kit::real_system::tab::{real_system_section, simulated_recordi
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use faultline_lab_kit::sim::page::SimPage;
-use faultline_model::history::Command;
 use faultline_model::protocols::raft::Role;
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
-use faultline_model::world::run_until;
+use faultline_model::sim::history::Command;
+use faultline_model::sim::scenario::Action;
+use faultline_model::sim::world::run_until;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::lazy_view;
 use faultline_ui::widgets::{button, client_only, hint, panel, placeholder};

@@ -10,7 +10,7 @@ use faultline_lab_tests::why::check_marks;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::why::reasons::live_runs;
 use faultline_lab_tests::{lab_tests, live_run_tests, why_tests};
-use faultline_model::world::run;
+use faultline_model::sim::world::run;
 
 use crate::RaftConfig;
 

@@ -2,8 +2,8 @@
 
 use faultline_lab_tests::why::check_theorem;
 use faultline_lab_tests::why::findings::{assert_says, check_offered, explain, verdict};
-use faultline_model::explain::AnomalyKind;
-use faultline_model::explain::AnomalyKind::FailedRead;
+use faultline_model::analysis::explain::AnomalyKind;
+use faultline_model::analysis::explain::AnomalyKind::FailedRead;
 
 use crate::RaftConfig;
 

@@ -9,7 +9,7 @@ use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sim::scenario::Scenario;
 use faultline_lab_kit::why::Explained;
 use faultline_model::protocols::raft::InitialLogs;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{milliseconds, rounded_ms};
 use faultline_ui::icon;
 use faultline_ui::slider::{Slider, slider};

@@ -1,7 +1,7 @@
 //! The caption of the rebalancing lab: how many keys the selected change moves, and why.
 
-use faultline_model::placement::rebalance::{Change, Stage, State};
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::rebalance::{Change, Stage, State};
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::{fixed, join_words, nonzero_percent};
 
 use super::rule::Rule;

@@ -1,6 +1,6 @@
 //! The rules without a ring. Each server has a lane with what leads to it: remainders, shards or its score.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_ui::widgets::by_key;
 use faultline_viz::shapes::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight, text};
 use yew::prelude::*;

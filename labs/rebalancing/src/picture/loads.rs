@@ -1,6 +1,6 @@
 //! The servers with a bar for their generated keys: in rows, or as columns on a phone or for many servers.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::fixed;
 use faultline_viz::shapes::{SMALL, Tone, lines, rounded_rect, server_box_with_overshoot, stroke, text};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! The servers A to E, each with a row of Ana's photos. A photo that has moved leaves an outline in its old row.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_viz::shapes::{
     SMALL, Tone, arrow, arrow_step, chip, curve_path, falling, lines, pressable, server_box_with_overshoot, straight,
     stroke,

@@ -1,6 +1,6 @@
 //! The rule of consistent hashing: the ring, on which only what changes stands out.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_viz::hash_ring::{HashRing, Token, Walk};
 use faultline_viz::shapes::{SMALL, Tone, disc, lines, text};
 use yew::prelude::*;

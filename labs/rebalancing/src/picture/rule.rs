@@ -1,7 +1,7 @@
 //! Pure view model of a scheme's rule: how it gets from a key's hash to a server.
 
-use faultline_model::placement::rebalance::Placement;
-use faultline_model::placement::ring::{Handover, Ring};
+use faultline_model::partitioning::placement::rebalance::Placement;
+use faultline_model::partitioning::placement::ring::{Handover, Ring};
 
 use super::view_model::{Load, ViewModel};
 use crate::run::SchemeResult;

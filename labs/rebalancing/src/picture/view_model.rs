@@ -2,9 +2,9 @@
 //!
 //! While a question is open, it holds nothing that the change causes, so no view can give the answer away.
 
-use faultline_model::placement::hash::hash_key;
-use faultline_model::placement::rebalance::{Change, Placement, Stage, State, nodes_after};
-use faultline_model::placement::ring::Node;
+use faultline_model::partitioning::placement::hash::hash_key;
+use faultline_model::partitioning::placement::rebalance::{Change, Placement, Stage, State, nodes_after};
+use faultline_model::partitioning::placement::ring::Node;
 
 use super::rule::Rule;
 use crate::run;

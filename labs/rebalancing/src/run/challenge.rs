@@ -3,9 +3,9 @@
 
 use faultline_lab_kit::goals::values::{scaled, seconds, whole};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_model::placement::rebalance::{Cost, Stage, State};
-use faultline_model::placement::ring::NODES_MAX;
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::placement::rebalance::{Cost, Stage, State};
+use faultline_model::partitioning::placement::ring::NODES_MAX;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{duration_against, fixed_against, format_thousands};
 
 use super::SchemeResult;

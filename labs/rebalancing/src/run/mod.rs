@@ -3,14 +3,14 @@
 pub mod challenge;
 
 use faultline_model::job::{self, Job};
-use faultline_model::maths::{self, placement::ClosedForm};
-use faultline_model::placement::hash;
-use faultline_model::placement::rebalance::{
+use faultline_model::partitioning::placement::formulas::{self, ClosedForm};
+use faultline_model::partitioning::placement::hash;
+use faultline_model::partitioning::placement::rebalance::{
     Placement, Plan, PlanError, RebalanceOutcome, Scheme, Setup, Stage, State, plan,
 };
-use faultline_model::placement::ring::Node;
-use faultline_model::prng::{Fnv1a, base32_id};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::placement::ring::Node;
+use faultline_model::units::prng::{Fnv1a, base32_id};
+use faultline_model::units::tick::Tick;
 
 use super::settings::{KINDS, RebalancingConfig, SchemeKind, photos};
 
@@ -275,7 +275,7 @@ pub fn min_moved_ppm(before: &State, after: &State) -> u32 {
 pub fn closed_form(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> Option<ClosedForm> {
     let (before, stage, after) = result.stage(at)?;
     let keys = after.n_keys;
-    Some(maths::placement::closed_form(config.scheme(result.kind), &nodes(before), &nodes(after), stage.change, keys))
+    Some(formulas::closed_form(config.scheme(result.kind), &nodes(before), &nodes(after), stage.change, keys))
 }
 
 pub fn nodes(state: &State) -> Vec<Node> {

@@ -7,13 +7,13 @@ use faultline_lab_kit::settings::setting::{
     TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::placement::overload::{
+use faultline_model::partitioning::placement::overload::{
     Incident, NODES_MAX as OVERLOADED_MAX, NODES_MIN, OperatorAction, Overload,
 };
-use faultline_model::placement::rebalance::{
+use faultline_model::partitioning::placement::rebalance::{
     CHANGES_MAX, Change, SHARDS_MAX, Scheme, nodes_after, parse_changes, write_changes,
 };
-use faultline_model::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
+use faultline_model::partitioning::placement::ring::{NODES_MAX, Node, VNODES_MAX, WEIGHT_MAX};
 use faultline_platform::number::Quantity;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_integer};

@@ -2,7 +2,7 @@
 //!
 //! The numbers are chosen so that every key can be drawn and every result checked by hand.
 
-use faultline_model::placement::rebalance::{Change, Example, ExampleError};
+use faultline_model::partitioning::placement::rebalance::{Change, Example, ExampleError};
 
 use super::{RebalancingConfig, SchemeKind};
 

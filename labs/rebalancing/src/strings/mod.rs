@@ -3,9 +3,11 @@
 pub mod picture;
 
 use faultline_lab_kit::goals::ConditionText;
-use faultline_model::maths::placement::ClosedForm;
-use faultline_model::placement::rebalance::{Change, Cost, Load, MigrationSource, Stage, State, write_changes};
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::formulas::ClosedForm;
+use faultline_model::partitioning::placement::rebalance::{
+    Change, Cost, Load, MigrationSource, Stage, State, write_changes,
+};
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::{
     counted, fixed, format_thousands, nonzero_percent, pluralise_large, two_unit_duration,
 };
@@ -570,7 +572,9 @@ pub fn goal_gb(min: &str) -> String {
 
 /// UI strings of the overload figure.
 pub mod overload {
-    use faultline_model::placement::overload::{Incident, OperatorAction, OverloadOutcome, RebalancingMode};
+    use faultline_model::partitioning::placement::overload::{
+        Incident, OperatorAction, OverloadOutcome, RebalancingMode,
+    };
     use faultline_platform::format::{format_thousands, percent_from_permille, pluralise};
 
     use crate::tabs::overload::{MODES, OverloadRuns};

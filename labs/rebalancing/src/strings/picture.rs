@@ -1,6 +1,6 @@
 //! The words in the picture, and its text alternative.
 
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::{fixed, format_thousands, nonzero_percent, pluralise_large};
 
 use super::super::settings::SchemeKind;

@@ -1,6 +1,6 @@
 //! Charts of sampled results next to their closed forms, and a table comparing token (virtual node) counts.
 
-use faultline_model::maths::placement::{hash_cv, ring_cv, ring_max_share};
+use faultline_model::partitioning::placement::formulas::{hash_cv, ring_cv, ring_max_share};
 use faultline_platform::format::nonzero_percent;
 use faultline_ui::table::{Row, head, row, table};
 use faultline_ui::widgets::{hint, panel};

@@ -2,7 +2,9 @@
 //! positives of a failure detector into a cascading failure.
 
 use faultline_lab_kit::sections::side_topic::SideTopic;
-use faultline_model::placement::overload::{self, DURATION_S, Overload, OverloadOutcome, RebalancingMode};
+use faultline_model::partitioning::placement::overload::{
+    self, DURATION_S, Overload, OverloadOutcome, RebalancingMode,
+};
 use faultline_ui::widgets::status;
 use faultline_viz::chart::{Axis, Chart, Series, chart};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Panels of the rebalancing lab: the comparison of schemes, their metrics, ten example clients and the load per node.
 
-use faultline_model::placement::rebalance::Stage;
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::rebalance::Stage;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::{fixed, format_thousands, nonzero_percent};
 use faultline_ui::table::{Row, head, row, table, text};
 use faultline_ui::widgets::{hint, panel, status};

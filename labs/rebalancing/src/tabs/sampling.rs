@@ -6,9 +6,9 @@
 use std::rc::Rc;
 
 use faultline_model::job::Job;
-use faultline_model::maths::placement::{N_SEEDS, PlacementSample, SamplingJob};
-use faultline_model::placement::rebalance::{Change, Plan, RebalanceOutcome, Scheme, Setup, plan};
-use faultline_model::placement::ring::equal_nodes;
+use faultline_model::partitioning::placement::formulas::{N_SEEDS, PlacementSample, SamplingJob};
+use faultline_model::partitioning::placement::rebalance::{Change, Plan, RebalanceOutcome, Scheme, Setup, plan};
+use faultline_model::partitioning::placement::ring::equal_nodes;
 use faultline_platform::jobs::use_job_if;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -170,7 +170,7 @@ impl Job for CurvesJob {
 #[cfg(test)]
 mod tests {
     use faultline_model::job;
-    use faultline_model::maths::placement::{hash_cv, ring_cv};
+    use faultline_model::partitioning::placement::formulas::{hash_cv, ring_cv};
 
     use super::*;
 

@@ -138,7 +138,7 @@ fn key_lookup(session: &RebalancingSession, vm: &ViewModel) -> Html {
 
 /// Renders the list of changes, from which the user selects one.
 fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html {
-    let entry = |(at, change): (usize, &faultline_model::placement::rebalance::Change)| {
+    let entry = |(at, change): (usize, &faultline_model::partitioning::placement::rebalance::Change)| {
         let session = session.clone();
         let onclick = Callback::from(move |_: MouseEvent| session.update_view_state(move |config| config.at = at));
         let is_selected = (at == displayed.at).to_string();

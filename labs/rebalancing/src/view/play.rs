@@ -3,8 +3,8 @@
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::placement::rebalance::{Change, write_changes};
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::rebalance::{Change, write_changes};
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_ui::icon;
 use faultline_ui::text_field::InputValue;
 use faultline_ui::widgets::select;

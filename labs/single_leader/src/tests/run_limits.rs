@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::cluster_page::dispatch::ActionTime;
 use faultline_lab_tests::run_limits::{act, assert_caption, open_live};
-use faultline_model::scenario::AT_MAX;
+use faultline_model::sim::scenario::AT_MAX;
 use faultline_viz::cluster::actions::UserActionKind;
 
 use crate::LeaderConfig;

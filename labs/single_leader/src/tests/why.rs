@@ -2,8 +2,8 @@
 
 use faultline_lab_tests::why::check_theorem;
 use faultline_lab_tests::why::findings::{assert_says, check_offered, explain, verdict};
-use faultline_model::explain::AnomalyKind::FailedWrite;
-use faultline_model::explain::{AnomalyKind, Verdict};
+use faultline_model::analysis::explain::AnomalyKind::FailedWrite;
+use faultline_model::analysis::explain::{AnomalyKind, Verdict};
 
 use crate::LeaderConfig;
 

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_model::store::{Client, Epoch};
+use faultline_model::partitioning::store::{Client, Epoch};
 use faultline_viz::cluster::draw::hatching;
 use faultline_viz::shapes::{Rect, centred_rect, coord, legible_text, path};
 use yew::prelude::*;

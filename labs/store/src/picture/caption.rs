@@ -1,8 +1,8 @@
 //! The sentence under the picture, and the tally beside the player.
 
-use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Epoch, Status};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Client, Epoch, Status};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{capitalised, pluralise};
 
 use crate::run::frame::{Bubble, StoreFrame};

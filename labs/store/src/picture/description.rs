@@ -1,7 +1,7 @@
 //! The picture in plain sentences: the design, the faults, the selected key's replicas and what the clients can do.
 
-use faultline_model::store::{Client, Cluster, Epoch, Part, Placement};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Client, Cluster, Epoch, Part, Placement};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 use faultline_viz::cluster::view_model::Participant;
 use faultline_viz::description::{grouped_sentences, holding};

@@ -1,7 +1,7 @@
 //! Where everything is. Regions are columns and zones are rows. Nodes lie on both sides of their region's cable, so
 //! that no message crosses a box.
 
-use faultline_model::store::{Client, Epoch, NewNode, Node, Part};
+use faultline_model::partitioning::store::{Client, Epoch, NewNode, Node, Part};
 use faultline_viz::shapes::{Point, Rect};
 
 /// The measurements of a format. Arrays are indexed by the number of regions, less one.

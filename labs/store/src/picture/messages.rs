@@ -3,9 +3,9 @@
 //! A message between regions spends its first and its last millisecond inside a region. The copies of a write travel as
 //! one until their routes part.
 
-use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Hop, REMOTE_ROUND_TRIP_MAX, RequestRecord};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Client, Hop, REMOTE_ROUND_TRIP_MAX, RequestRecord};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::draw::message_glyph;
 use faultline_viz::cluster::view_model::{MessageGlyph, ValueCard, ValueStyle};
 use faultline_viz::shapes::{Point, coord, distance, legible_text, rounded_path, towards};

@@ -19,8 +19,8 @@ mod targets;
 use std::rc::Rc;
 
 use faultline_lab_kit::descriptor::InLesson;
-use faultline_model::store::{Change, Client, Key};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Change, Client, Key};
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser::IS_BROWSER;
 use faultline_platform::format::pluralise;
 use faultline_ui::memo::memo;

@@ -1,6 +1,6 @@
 //! Ana and Ben with their speech bubbles, and the labels that name what is happening.
 
-use faultline_model::store::{Client, LOCAL_ROUND_TRIP, Status};
+use faultline_model::partitioning::store::{Client, LOCAL_ROUND_TRIP, Status};
 use faultline_viz::avatar::{Expression, avatar};
 use faultline_viz::cluster::draw::card;
 use faultline_viz::cluster::labels::{PARTITION, STALE_READ, TIMEOUT, Term, Tone, pill};

@@ -2,7 +2,7 @@
 
 use std::f64::consts::TAU;
 
-use faultline_model::store::{Cluster, Faults, Key, Node};
+use faultline_model::partitioning::store::{Cluster, Faults, Key, Node};
 use faultline_viz::shapes::{Point, circle, coord, legible_text, path, point, view_box};
 use yew::prelude::*;
 

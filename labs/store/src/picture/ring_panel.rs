@@ -1,6 +1,6 @@
 //! The ring's part of the picture: the keys, one track for each region, and the selected key's preference list.
 
-use faultline_model::store::{Epoch, Key};
+use faultline_model::partitioning::store::{Epoch, Key};
 use faultline_viz::cluster::draw::shorten;
 use faultline_viz::shapes::{Point, Rect, centred_rect, coord, legible_text, path};
 use yew::prelude::*;

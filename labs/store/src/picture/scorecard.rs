@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::page_state::Mode;
-use faultline_model::maths::store::{PartAvailability, block_diagram, weaker_client};
-use faultline_model::store::{Client, Cluster, FaultKind, Key};
-use faultline_model::tick::Period;
+use faultline_model::partitioning::store::formulas::{PartAvailability, block_diagram, weaker_client};
+use faultline_model::partitioning::store::{Client, Cluster, FaultKind, Key};
+use faultline_model::units::tick::Period;
 use faultline_platform::content::ViewOption;
 use faultline_platform::format::{leading_units, pluralise};
 use faultline_platform::navigation::Link;

@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Epoch, N_BATCHES, NODE_CAPACITY_GB, Part};
+use faultline_model::partitioning::store::{Client, Epoch, N_BATCHES, NODE_CAPACITY_GB, Part};
+use faultline_model::protocols::quorum_system::members;
 use faultline_ui::icon;
 use faultline_viz::cluster::draw::{card, crack, hatching};
 use faultline_viz::cluster::view_model::{ValueCard, ValueStyle};

@@ -1,6 +1,6 @@
 //! Lights the nodes and the clients of one moment.
 
-use faultline_model::store::Client;
+use faultline_model::partitioning::store::Client;
 use faultline_viz::cluster::spotlight::{Spotlight, dimmed, tag_below};
 use faultline_viz::cluster::view_model::Participant;
 use faultline_viz::shapes::{Rect, rounded_path};

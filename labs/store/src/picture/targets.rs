@@ -1,6 +1,6 @@
 //! What can be pressed in the picture: transparent buttons over the drawing, of which one is in the tab order.
 
-use faultline_model::store::{Change, Epoch, Key, Part};
+use faultline_model::partitioning::store::{Change, Epoch, Key, Part};
 use faultline_ui::icon;
 use faultline_viz::cluster::hit_targets::roving_keys;
 use faultline_viz::shapes::{Point, Rect, centred_rect, circle, glyph};

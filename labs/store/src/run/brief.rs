@@ -5,12 +5,12 @@ use std::rc::Rc;
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Condition, Table};
 use faultline_lab_kit::page_state::scene;
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::store::{from_percent, weaker_client};
-use faultline_model::store::{
+use faultline_model::partitioning::store::formulas::{from_percent, weaker_client};
+use faultline_model::partitioning::store::{
     Client, Cluster, Failure, FaultKind, NODE_CAPACITY_GB, REMOTE_ROUND_TRIP_MAX, Requirement, Scenario,
 };
-use faultline_model::tick::Tick;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Exercise};
 use faultline_platform::format::{capitalised, pluralise, with_percent_sign};
 use faultline_platform::query_values::{parse_availability, parse_duration_in};

@@ -1,7 +1,7 @@
 //! One instant of a run, apart from the messages in flight. The picture and the caption both show it.
 
-use faultline_model::store::{Client, Epoch, RequestRecord, Status, set_of};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Client, Epoch, RequestRecord, Status, set_of};
+use faultline_model::units::tick::Tick;
 
 use super::playable::Playable;
 

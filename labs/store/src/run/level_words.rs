@@ -1,7 +1,7 @@
 //! Says in a sentence whether a consistency level is met, for the report.
 
-use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Epoch, Level, Quota};
+use faultline_model::partitioning::store::{Client, Epoch, Level, Quota};
+use faultline_model::protocols::quorum_system::members;
 
 use crate::strings;
 

@@ -1,10 +1,10 @@
 //! A run with its pace on screen. Playback slows down while a message is inside a region, and rests after each result,
 //! so that both 2 ms and 82 ms can be watched.
 
-use faultline_model::explain::AnomalyKind;
-use faultline_model::ids::OpId;
-use faultline_model::store::{Client, Epoch, Hop, RequestRecord, Scenario, Status, StoreRun};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::AnomalyKind;
+use faultline_model::partitioning::store::{Client, Epoch, Hop, RequestRecord, Scenario, Status, StoreRun};
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Timeline;
 
 /// Screen time for one simulated millisecond, in milliseconds: by default, with a message inside a region, and at

@@ -1,10 +1,12 @@
 //! The lab's report, as text and as numbers. Cards, lessons and stories cite its lines, so they must not change.
 
 use faultline_lab_kit::descriptor::Numbers;
-use faultline_model::maths::store::availability;
-use faultline_model::quorum_system::members;
-use faultline_model::store::{Client, Cluster, Departure, Epoch, FaultKind, Finger, Handover, Key, Node, Topology};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::formulas::availability;
+use faultline_model::partitioning::store::{
+    Client, Cluster, Departure, Epoch, FaultKind, Finger, Handover, Key, Node, Topology,
+};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{capitalised, fixed};
 
 use super::level_words;

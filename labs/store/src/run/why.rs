@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::why::{Case, Explained, Fault, Remedy, Rerun};
-use faultline_model::explain::{AnomalyKind, Fact, RunFacts};
-use faultline_model::quorum_system::members;
-use faultline_model::scenario::ms;
-use faultline_model::store::{Change, Client, Level, Scenario, StoreRun, Topology, region_id};
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::{AnomalyKind, Fact, RunFacts};
+use faultline_model::partitioning::store::{Change, Client, Level, Scenario, StoreRun, Topology, region_id};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 use faultline_viz::names::Names;
 
@@ -295,7 +295,7 @@ impl Explained for StoreConfig {
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::why::explain_query;
-    use faultline_model::store::node_name;
+    use faultline_model::partitioning::store::node_name;
 
     use super::*;
 

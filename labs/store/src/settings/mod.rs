@@ -8,12 +8,12 @@ pub mod query;
 use faultline_lab_kit::fingerprint_field;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::settings::setting::{Config, Control, Setting, SettingValue, row, state_row};
-use faultline_model::maths::store::PartAvailability;
-use faultline_model::store::{
+use faultline_model::partitioning::store::formulas::PartAvailability;
+use faultline_model::partitioning::store::{
     Change, Client, EVENTS_MAX, REGIONS_MAX, REPLICAS_PER_REGION_MAX, Scenario, StoreRun, Topology, ZONES_MAX,
     nodes_max,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::number::Quantity;
 use faultline_platform::query::QueryWarning;
 use faultline_platform::query_values::parse_count;

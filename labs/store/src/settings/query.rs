@@ -4,15 +4,15 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 use faultline_lab_kit::settings::setting::{Config, FINGERPRINT_KEY};
-use faultline_model::decimal::Decimal;
-use faultline_model::quorum_system::members;
-use faultline_model::scenario::ms;
-use faultline_model::store::{
+use faultline_model::partitioning::store::{
     Client, EVENTS_MAX, KEYS_MAX, Key, Level, Part, Placement, Positions, REGIONS_MAX, REMOTE_ROUND_TRIP_MAX,
     REMOTE_ROUND_TRIP_MIN, REPLICAS_PER_REGION_MAX, Scenario, StoreError, Topology, ZONES_MAX, nodes_max, parse_region,
     region_id,
 };
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::decimal::Decimal;
+use faultline_model::units::tick::Tick;
 use faultline_platform::number::is_ambiguous;
 use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
 use faultline_platform::query_values::{

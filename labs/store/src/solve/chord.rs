@@ -1,6 +1,6 @@
 //! Solves Chord exercises: a node's finger table, and the route of a lookup.
 
-use faultline_model::store::Token;
+use faultline_model::partitioning::store::Token;
 use faultline_platform::format::pluralise;
 use faultline_study::problem::Equation;
 use faultline_study::problem::lists::ItemList;

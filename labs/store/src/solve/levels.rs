@@ -1,6 +1,6 @@
 //! Solves exercises about consistency levels: the replies that one needs, whether it gets them, and stale reads.
 
-use faultline_model::store::{Demand, Level, REGIONS_MAX, REPLICAS_PER_REGION_MAX, Topology, nodes_max};
+use faultline_model::partitioning::store::{Demand, Level, REGIONS_MAX, REPLICAS_PER_REGION_MAX, Topology, nodes_max};
 use faultline_platform::format::{counted, pluralise};
 use faultline_platform::query::{self, truncate};
 use faultline_study::problem::{Equation, mistakes};

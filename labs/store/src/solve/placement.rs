@@ -1,6 +1,6 @@
 //! Solves where a ring's keys go, how much of it a node stores, and what moves when a node joins or leaves.
 
-use faultline_model::store::{RingArc, Token, Visit};
+use faultline_model::partitioning::store::{RingArc, Token, Visit};
 use faultline_platform::digits::to_digits;
 use faultline_platform::format::{capitalised, join_words, with_percent_sign};
 use faultline_study::problem::lists::ItemList;

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use faultline_model::store::{Cluster, Placement, RingArc, Token, TokenRing};
+use faultline_model::partitioning::store::{Cluster, Placement, RingArc, Token, TokenRing};
 use faultline_platform::format::join_words;
 use faultline_platform::number::to_ascii;
 use faultline_platform::query::truncate;
@@ -339,7 +339,7 @@ impl Ring {
 }
 
 /// Returns a node of the lab as an exercise would give it. Its zone counts only if the placement looks at zones.
-pub fn placed(cluster: &Cluster, node: &faultline_model::store::Node) -> Placed {
+pub fn placed(cluster: &Cluster, node: &faultline_model::partitioning::store::Node) -> Placed {
     let has_zones = cluster.topology().n_zones() > 1 && cluster.replication().placement == Placement::Zone;
     let positions = node.tokens.iter().map(|token| (*token).into()).collect();
     Placed { name: node.name().to_owned(), positions, zone: has_zones.then_some(node.zone + 1) }

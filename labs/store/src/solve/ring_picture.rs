@@ -3,7 +3,7 @@
 use std::f64::consts::TAU;
 
 use faultline_lab_kit::solve::drawing::{chip, framed, name_width};
-use faultline_model::store::Token;
+use faultline_model::partitioning::store::Token;
 use faultline_platform::format::{join_words, pluralise};
 use faultline_study::problem::Figure;
 use faultline_study::solve::Solution;

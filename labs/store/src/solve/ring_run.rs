@@ -1,6 +1,8 @@
 //! Opens an exercise's ring in the lab, if the lab has room for it.
 
-use faultline_model::store::{KEYS_MAX, Key, NewNode, Positions, REPLICAS_PER_REGION_MAX, StoreError, Topology};
+use faultline_model::partitioning::store::{
+    KEYS_MAX, Key, NewNode, Positions, REPLICAS_PER_REGION_MAX, StoreError, Topology,
+};
 use faultline_platform::query;
 use faultline_study::solve::Run;
 

@@ -1,7 +1,7 @@
 //! The data centres of an exercise about levels: how they are read, and how they are drawn.
 
 use faultline_lab_kit::solve::drawing::{drawing, name_width, server};
-use faultline_model::store::Cluster;
+use faultline_model::partitioning::store::Cluster;
 use faultline_platform::format::pluralise;
 use faultline_platform::query::truncate;
 use faultline_study::problem::Figure;

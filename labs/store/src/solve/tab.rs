@@ -1,7 +1,7 @@
 //! The lab's Working tab: its levels and its rings as the givens of a sheet.
 
 use faultline_lab_kit::solve::tab::Offer;
-use faultline_model::store::{Client, Cluster, Epoch};
+use faultline_model::partitioning::store::{Client, Cluster, Epoch};
 use faultline_study::solve::{Given, Inputs};
 
 use super::ring::{self, Placed, Ring};

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::why::Why;
-use faultline_model::ids::OpId;
-use faultline_model::store::{Client, Epoch, Status};
+use faultline_model::partitioning::store::{Client, Epoch, Status};
+use faultline_model::units::ids::OpId;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind};
 use faultline_viz::cluster::history_chart::HistoryChart;
 use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};

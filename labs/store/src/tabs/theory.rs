@@ -1,9 +1,9 @@
 //! The Theory tab: the main idea, what each consistency level costs, and where the availability comes from.
 
 use faultline_lab_kit::sections::theory::{self, Chapter};
-use faultline_model::maths::probability::Probability;
-use faultline_model::maths::store::{self, PartAvailability, from_percent, key_availability};
-use faultline_model::store::{Client, Cluster, Epoch, Level};
+use faultline_model::partitioning::store::formulas::{self, PartAvailability, from_percent, key_availability};
+use faultline_model::partitioning::store::{Client, Cluster, Epoch, Level};
+use faultline_model::statistics::probability::Probability;
 use faultline_platform::format::{capitalised, probability, with_percent_sign};
 use faultline_ui::table::{Row, head, row, table};
 use faultline_ui::term::with_terms;
@@ -60,7 +60,7 @@ pub fn levels(Epoch { cluster, .. }: &Epoch, parts: PartAvailability, awaits_tes
             let other = Cluster::new(cluster.topology().clone(), replication);
             let is_chosen = level == cluster.level(client);
             let plan = other.healthy_plan(client, 0);
-            let available = strings::availability(store::availability(&other, client, parts));
+            let available = strings::availability(formulas::availability(&other, client, parts));
             let latency = strings::latency(&other, client).unwrap_or_else(|| "refused".to_owned());
             let figures = [plan.n_needed().to_string(), latency, available];
             let figures = figures.map(|figure| if awaits_test { "?".to_owned() } else { figure });

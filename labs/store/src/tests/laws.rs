@@ -3,8 +3,8 @@
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::laws::case::{Case, each, numbers};
 use faultline_lab_tests::laws::{self, Law, given};
-use faultline_model::store::{Epoch, RequestRecord, Status, StoreRun};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Epoch, RequestRecord, Status, StoreRun};
+use faultline_model::units::tick::Tick;
 
 use crate::StoreConfig;
 

@@ -10,7 +10,7 @@ mod why;
 
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::{lab_tests, why_tests};
-use faultline_model::store::StoreRun;
+use faultline_model::partitioning::store::StoreRun;
 
 use crate::StoreConfig;
 

@@ -4,9 +4,11 @@ use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::problem::Expected;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::problems::{check_answers, check_generated, report as problem_report};
-use faultline_model::maths::probability::Probability;
-use faultline_model::store::{Client, Level, Placement, Requirement, Scenario, Status, Topology, nodes_max};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{
+    Client, Level, Placement, Requirement, Scenario, Status, Topology, nodes_max,
+};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content;
 use faultline_platform::query::encode_query;
 use faultline_viz::playback::Timeline;

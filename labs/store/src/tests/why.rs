@@ -1,7 +1,7 @@
 //! What "Why?" says and offers in particular runs.
 
 use faultline_lab_tests::why::findings::{assert_says, check_offered, explain, verdict};
-use faultline_model::explain::AnomalyKind::{FailedRead, StaleRead};
+use faultline_model::analysis::explain::AnomalyKind::{FailedRead, StaleRead};
 
 use crate::StoreConfig;
 

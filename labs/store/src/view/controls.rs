@@ -6,7 +6,7 @@ use faultline_lab_kit::controls::{Controls, wrapper_classes};
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_model::store::{Cluster, Overlap, Placement};
+use faultline_model::partitioning::store::{Cluster, Overlap, Placement};
 use faultline_platform::content::ViewOption;
 use faultline_platform::format::pluralise;
 use faultline_platform::query_values::choice_name;

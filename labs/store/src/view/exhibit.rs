@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::store::{Client, Scenario};
+use faultline_model::partitioning::store::{Client, Scenario};
 use faultline_platform::content::Requirement;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;

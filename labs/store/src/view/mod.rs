@@ -15,8 +15,8 @@ use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::page_state::{Cause, Mode, Move};
 use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::why::{RenderWhy, RunOnScreen, Why, render_why, use_why};
-use faultline_model::store::{Change, Client};
-use faultline_model::tick::Tick;
+use faultline_model::partitioning::store::{Change, Client};
+use faultline_model::units::tick::Tick;
 use faultline_ui::memo::{memo, use_stable_callback};
 use faultline_ui::text_field::InputValue;
 use faultline_ui::widgets::dynamic_text;
@@ -121,7 +121,7 @@ impl Page {
         Callback::from(move |value| handle(&page, value))
     }
 
-    fn scenario_keys(&self) -> Rc<[faultline_model::store::Key]> {
+    fn scenario_keys(&self) -> Rc<[faultline_model::partitioning::store::Key]> {
         self.exhibit.as_ref().map_or(&self.session.config.scenario, |exhibit| &exhibit.scenario).keys.as_slice().into()
     }
 

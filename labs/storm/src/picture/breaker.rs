@@ -1,6 +1,6 @@
 //! The circuit breaker: a switch on the wire, with its state above it and what it is counting below.
 
-use faultline_model::retry_storm::breaker::{State, Window};
+use faultline_model::topics::retry_storm::breaker::{State, Window};
 use faultline_viz::shapes::{SMALL, Tone, chip, disc, lines, rect, rounded_rect, stroke, text};
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 //!
 //! It uses no figure that fluctuates from second to second, because screen readers announce every change.
 
-use faultline_model::maths::storm::{ClosedForm, load_in_storm, tipping_outage};
-use faultline_model::retry_storm::breaker::{State, Window};
-use faultline_model::retry_storm::{Incident, QueueDiscipline, Recovery, RetryBackoff};
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::breaker::{State, Window};
+use faultline_model::topics::retry_storm::formulas::{ClosedForm, load_in_storm, tipping_outage};
+use faultline_model::topics::retry_storm::{Incident, QueueDiscipline, Recovery, RetryBackoff};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{format_thousands, pluralise_large};
 
 use super::view_model::{BreakerView, ServerState, Snapshot};

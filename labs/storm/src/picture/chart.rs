@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_model::retry_storm::Settings;
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::Settings;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Playhead;
 use faultline_viz::playback::reveal::reveal;
 use faultline_viz::shapes::{SMALL, path, text};

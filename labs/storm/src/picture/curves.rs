@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use faultline_model::retry_storm::{Recovery, SLOT, SLOTS_IN_SECOND, Settings, Slot};
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::{Recovery, SLOT, SLOTS_IN_SECOND, Settings, Slot};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::short_seconds;
 use faultline_viz::playback::reveal::x_of;
 

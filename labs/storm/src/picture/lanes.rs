@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use faultline_model::retry_storm::breaker::State;
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::breaker::State;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::reveal::x_of;
 use faultline_viz::shapes::{SMALL, Tone, rounded_rect, text};
 use yew::prelude::*;

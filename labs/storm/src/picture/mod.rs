@@ -17,7 +17,7 @@ mod wire;
 use std::rc::Rc;
 
 use faultline_lab_kit::editing::presses::Presses;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::{Playhead, animated};
 use faultline_viz::shapes::{Tone, picture, picture_size, rect};
 use yew::prelude::*;

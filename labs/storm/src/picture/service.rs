@@ -1,7 +1,7 @@
 //! The queue and the server.
 
 use faultline_lab_kit::editing::presses::PressTarget;
-use faultline_model::retry_storm::Incident;
+use faultline_model::topics::retry_storm::Incident;
 use faultline_viz::shapes::{SMALL, Tone, rect, server_box_with_overshoot, text, translate};
 use yew::prelude::*;
 

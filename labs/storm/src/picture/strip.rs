@@ -1,6 +1,6 @@
 //! The strip of a small run: a column for each second, and in it a cell for what each user got.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::reveal::x_of;
 use faultline_viz::shapes::{SMALL, Tone, lines, text};
 use yew::prelude::*;

@@ -3,11 +3,11 @@
 //! A small run is read from the model's record, and one square is one request. A large run is read from its counts: a
 //! square is a round number of requests, and Ana gets what most users get.
 
-use faultline_model::retry_storm::breaker::{Defaults, State};
-use faultline_model::retry_storm::{
+use faultline_model::topics::retry_storm::breaker::{Defaults, State};
+use faultline_model::topics::retry_storm::{
     AttemptRecord, ClientRecord, FailureCount, Incident, Reply, SLOT, SLOTS_IN_SECOND, Slot,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use crate::run::{Run, is_small};
 

@@ -1,8 +1,8 @@
 //! The wire from Ana's page to the queue, with the requests on it.
 
-use faultline_model::retry_storm::Settings;
-use faultline_model::retry_storm::breaker::State;
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::Settings;
+use faultline_model::topics::retry_storm::breaker::State;
+use faultline_model::units::tick::Tick;
 use faultline_viz::shapes::{Tone, arrow, straight, stroke, text};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use faultline_lab_kit::goals::values::{seconds, whole};
 use faultline_lab_kit::goals::{Condition, Table};
 use faultline_model::job;
-use faultline_model::retry_storm::{Incident, Recovery, ServiceJob, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::{Incident, Recovery, ServiceJob, Settings};
+use faultline_model::units::tick::Tick;
 
 use super::{Run, stays_stalled};
 use crate::strings;

@@ -2,10 +2,10 @@
 //! simulates the case in which backoff does help: a fixed set of clients contending for one row.
 
 use faultline_model::job::Job;
-use faultline_model::maths::confidence::Mean;
-use faultline_model::maths::storm::{ClosedForm, conclusive_end};
-use faultline_model::retry_storm::contention::{BackoffStrategy, Effort, update};
-use faultline_model::retry_storm::{Breaker, QueueDiscipline, Recovery, RetryBackoff, ServiceJob, Settings};
+use faultline_model::statistics::confidence::Mean;
+use faultline_model::topics::retry_storm::contention::{BackoffStrategy, Effort, update};
+use faultline_model::topics::retry_storm::formulas::{ClosedForm, conclusive_end};
+use faultline_model::topics::retry_storm::{Breaker, QueueDiscipline, Recovery, RetryBackoff, ServiceJob, Settings};
 
 use super::{predicted_recovery, run_settings};
 use crate::settings::{RUN_MAX, StormConfig};

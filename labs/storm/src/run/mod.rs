@@ -9,12 +9,12 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::job::{self, Job};
-use faultline_model::maths::storm::{self, ClosedForm};
-use faultline_model::retry_storm::breaker::{Defaults, State};
-use faultline_model::retry_storm::{
+use faultline_model::topics::retry_storm::breaker::{Defaults, State};
+use faultline_model::topics::retry_storm::formulas::{self, ClosedForm};
+use faultline_model::topics::retry_storm::{
     Event, EventKind, Incident, Outage, Record, RecordingJob, Recovery, SLOT, ServiceOutcome, Settings,
 };
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::playback::trace_index::TraceIndex;
 use faultline_viz::playback::{Timeline, event_list};
 
@@ -56,7 +56,7 @@ pub fn stays_stalled(settings: &Settings) -> bool {
 /// Predicts the recovery. The formula covers a single outage of a known length.
 pub fn predicted_recovery(settings: &Settings) -> Option<ClosedForm> {
     let applies = settings.earlier_outages.is_empty() && !stays_stalled(settings);
-    if applies { storm::closed_form(settings) } else { None }
+    if applies { formulas::closed_form(settings) } else { None }
 }
 
 /// A finished run.

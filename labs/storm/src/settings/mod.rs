@@ -11,9 +11,9 @@ use faultline_lab_kit::settings::setting::{
     SettingValue, SliderSetting, TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
-use faultline_model::retry_storm::breaker::{Defaults, Window};
-use faultline_model::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::breaker::{Defaults, Window};
+use faultline_model::topics::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::from_millionths;
 use faultline_platform::query_values::{Choices, parse_duration_in};
 

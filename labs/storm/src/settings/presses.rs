@@ -9,8 +9,8 @@ use std::ops::Range;
 use faultline_lab_kit::lens;
 use faultline_lab_kit::page_state::PressableConfig;
 use faultline_lab_kit::settings::press_list::{self, PRESSES_MAX, PressListSetting};
-use faultline_model::retry_storm::{Incident, Outage, SLOT, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::{Incident, Outage, SLOT, Settings};
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, choice_name, parse_choice, parse_duration_in};
 

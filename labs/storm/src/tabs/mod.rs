@@ -11,7 +11,7 @@ use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::run_pages::timeline_page::{LOG, RESULTS, TimelineTabProps};
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::short_seconds;
 use faultline_platform::jobs::{self, use_job_if};
 use faultline_ui::table::{Row, head, row, table};

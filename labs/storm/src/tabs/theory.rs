@@ -1,8 +1,8 @@
 //! The main idea of the retry storm lab: retries can keep a service overloaded after the cause has gone.
 
 use faultline_lab_kit::sections::theory::{Chapter, NamedBar, main_idea, named_bars};
-use faultline_model::maths::storm::load_in_storm;
-use faultline_model::retry_storm::Settings;
+use faultline_model::topics::retry_storm::Settings;
+use faultline_model::topics::retry_storm::formulas::load_in_storm;
 use faultline_platform::format::format_thousands;
 use yew::prelude::*;
 

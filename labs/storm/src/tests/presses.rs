@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, PressableConfig};
 use faultline_lab_tests::page::{Page, open, press, press_part};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 
 use crate::StormConfig;
 use crate::settings::presses::Press;

@@ -1,6 +1,6 @@
 //! The model's results for one set of inputs. They involve simulations, so the page computes them once.
 
-use faultline_model::maths::capacity::{Fleet, OutageResult, ResponseTimes};
+use faultline_model::topics::capacity::{Fleet, OutageResult, ResponseTimes};
 
 use super::form::POLICIES;
 use super::rounding::round_duration;

@@ -1,8 +1,8 @@
 //! Puts an [`Assessment`] into words: one finding each for capacity, latency, outages and the database, and a verdict.
 
 use faultline_lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
-use faultline_model::maths::capacity::{Balancing, Fleet, Method, OutageResult, Service};
-use faultline_model::tick::Tick;
+use faultline_model::topics::capacity::{Balancing, Fleet, Method, OutageResult, Service};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{exact_duration, exact_percent, format_thousands};
 
 use super::assessment::Assessment;

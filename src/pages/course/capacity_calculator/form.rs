@@ -1,7 +1,7 @@
 //! The calculator's inputs: a sentence with fields, and its query string.
 
-use faultline_model::maths::capacity::{Balancing, Fleet, Service};
-use faultline_model::tick::Tick;
+use faultline_model::topics::capacity::{Balancing, Fleet, Service};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::from_millionths;
 use faultline_platform::number::Quantity;
 use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};

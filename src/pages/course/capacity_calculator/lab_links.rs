@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::sections::prometheus_rules::percent;
 use faultline_lab_kit::settings::service_inputs::LOAD_RANGE;
-use faultline_model::maths::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, SERVERS_MAX, Service};
-use faultline_model::tick::Tick;
+use faultline_model::topics::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, SERVERS_MAX, Service};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::format_thousands;
 
 // The labs' limits. A test opens the links at each of them.

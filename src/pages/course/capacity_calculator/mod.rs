@@ -11,7 +11,7 @@ mod recommendations;
 mod rounding;
 
 use faultline_lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
-use faultline_model::maths::capacity::Fleet;
+use faultline_model::topics::capacity::Fleet;
 use faultline_platform::format::format_thousands;
 use faultline_platform::navigation::{Link, use_site};
 use faultline_platform::route::Route;

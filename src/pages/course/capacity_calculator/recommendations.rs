@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::sections::prometheus_rules::{self, BLIND_SPOT};
 use faultline_lab_kit::settings::service_inputs::{servers_text, utilisation_percent};
-use faultline_model::maths::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, OutageResult};
+use faultline_model::topics::capacity::{BUDGET_PERCENT, Balancing, Fleet, Method, OutageResult};
 use faultline_platform::browser;
 use faultline_platform::format::{exact_percent, format_thousands};
 use faultline_ui::table::{head, row, table};

@@ -1,6 +1,6 @@
 //! Rounds estimates to the precision that they justify, without moving them across the limit that a verdict names.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{exact_duration, exact_percent, fixed, format_thousands};
 
 /// Rounds up to two significant digits, but not past `limit`.

@@ -1,6 +1,6 @@
 use faultline_model::job;
-use faultline_model::retry_storm::ServiceJob;
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::ServiceJob;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::QueryWarning;
 
 use super::form::{EXAMPLE, from_query, to_query};

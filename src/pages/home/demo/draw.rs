@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::memo::memo;
 use faultline_viz::cluster::draw::{self, card};
 use faultline_viz::cluster::layout::{ClusterLayout, LinkCurve, RING_RADIUS};

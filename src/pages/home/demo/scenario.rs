@@ -1,13 +1,13 @@
 //! Simulates the home page demo's stale-read scenario and extracts its messages and values.
 
-use faultline_model::history::{Operation, Outcome, Value};
-use faultline_model::ids::Endpoint;
-use faultline_model::network::NetworkSetup;
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
-use faultline_model::scenario::parse_steps;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
-use faultline_model::world::{Setup, run};
+use faultline_model::sim::history::{Operation, Outcome, Value};
+use faultline_model::sim::network::NetworkSetup;
+use faultline_model::sim::scenario::parse_steps;
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::sim::world::{Setup, run};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 /// The servers, `A`, `B` and `C`.
 pub const SERVERS: u8 = 3;
@@ -95,10 +95,8 @@ impl DemoRun {
     /// Simulates the scenario.
     pub fn simulate(scenario: DemoSettings) -> DemoRun {
         let protocol = Leaderless { spares: 2, timeout: TIMEOUT, ..Leaderless::new(SERVERS, scenario.r, 2) };
-        let latency = faultline_model::maths::latency::Latency::Uniform {
-            min: Tick::from_millis(10),
-            max: Tick::from_millis(15),
-        };
+        let latency =
+            faultline_model::sim::latency::Latency::Uniform { min: Tick::from_millis(10), max: Tick::from_millis(15) };
         let setup = Setup {
             seed: 2,
             n_replicas: protocol.n_replicas(),

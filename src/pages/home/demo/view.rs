@@ -1,7 +1,7 @@
 //! The home page demo: the visitor partitions the network and sees a stale read. Each of its three steps is a simulator
 //! run.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content;
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::clip::{RunClip, pause_time};
 use faultline_lab_kit::descriptor::StaticViewProps;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Evidence, Picture};
 use faultline_platform::{loader, query};
 use faultline_ui::lazy::{Fetch, use_lazy_fn};

@@ -1,6 +1,6 @@
 //! Follows two simulated students through a week of their revision plans.
 
-use faultline_model::prng::{self, SimRng};
+use faultline_model::units::prng::{self, SimRng};
 use faultline_platform::content::{self, Topic};
 use faultline_study::exam::{Askable, ExamConfig, PracticeHistory};
 use faultline_study::problem::results::Drill;

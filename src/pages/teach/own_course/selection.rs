@@ -10,7 +10,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::prng::short_hash;
+use faultline_model::units::prng::short_hash;
 use faultline_platform::content::{self, Card, TextBundle, Topic};
 use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
 use faultline_platform::query_values::{Choices, choice_name, take_choice};

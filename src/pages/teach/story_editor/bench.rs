@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::layout::run_handle::RunHandle;
 use faultline_lab_kit::page_state::{Cause, Move};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Answer, Exercise, ExerciseScene, LabExercises};
 use faultline_platform::query::{Query, is_live, with_value};
 use faultline_study::own::story_step::{self, QUESTION_VIEW, kind};

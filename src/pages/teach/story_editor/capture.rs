@@ -4,7 +4,7 @@ use faultline_lab_kit::layout::run_handle::{LiveEvents, LiveRequest, RunHandle};
 use faultline_lab_kit::page_state::scene::end_time;
 use faultline_lab_kit::settings::setting::FINGERPRINT_KEY;
 use faultline_lab_kit::sim::strings::REPLIED_FIRST;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::content::ExerciseScene;
 use faultline_platform::query::{Query, is_live, value_of, with_value, without_final_pause};

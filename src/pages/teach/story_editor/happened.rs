@@ -1,7 +1,7 @@
 //! The row below the picture: what happens in the step, and the switch between a question and its answer.
 
 use faultline_lab_kit::layout::run_handle::{LiveAction, LiveRequest};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 use faultline_platform::query::is_live;
 use faultline_study::own::story_file::StoryStep;

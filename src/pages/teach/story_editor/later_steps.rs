@@ -4,7 +4,7 @@
 //! whole, so each step that takes the setting is flagged. A later step's own value for the setting stays.
 
 use faultline_lab_kit::layout::run_handle::{LiveRequest, Replay};
-use faultline_model::tick::{Tick, parse_duration};
+use faultline_model::units::tick::{Tick, parse_duration};
 use faultline_platform::query::{encode_query, is_live, value_of, with_value};
 use faultline_study::own::story_file::StoryStep;
 use faultline_study::own::story_step::{self, StepKind, kind, scene, starts_new_run};

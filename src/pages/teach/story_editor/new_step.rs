@@ -1,7 +1,7 @@
 //! The form for a picture that is not part of the story yet. It adds the picture as a step, or gives it to one.
 
 use faultline_lab_kit::layout::run_handle::RunHandle;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query::is_live;
 use faultline_study::own::story_copy::copy_into;
 use faultline_study::own::story_file::{N_STEPS_MAX, StoryStep};

@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::run_file::RecordedRun;
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::run_file::RecordedRun;
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 use faultline_platform::file_import::{DecodeError, load_importers};
 use faultline_platform::loader::{EDITOR_STYLES, fetch_text, load_stylesheet};
 use faultline_platform::navigation::{Link, use_site};

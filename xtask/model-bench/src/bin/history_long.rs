@@ -1,7 +1,7 @@
 //! Benchmarks the linearizability check of a generated history with one bad read; counts operations.
 
-use faultline_model::consistency::generate::long_history;
-use faultline_model::consistency::{FULL_BUDGET, Model, assess};
+use faultline_model::analysis::consistency::generate::long_history;
+use faultline_model::analysis::consistency::{FULL_BUDGET, Model, assess};
 
 fn main() {
     model_bench::measure(|| {

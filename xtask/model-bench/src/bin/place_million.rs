@@ -5,10 +5,10 @@ use std::hint::black_box;
 use std::rc::Rc;
 
 use faultline_model::job;
-use faultline_model::placement::access::{Access, traffic};
-use faultline_model::placement::dataset::{DataKind, Dataset, generate};
-use faultline_model::placement::load::{Bytes, Data, loads};
-use faultline_model::placement::strategy::{Partitioner, partitioner};
+use faultline_model::partitioning::placement::access::{Access, traffic};
+use faultline_model::partitioning::placement::dataset::{DataKind, Dataset, generate};
+use faultline_model::partitioning::placement::load::{Bytes, Data, loads};
+use faultline_model::partitioning::placement::strategy::{Partitioner, partitioner};
 
 const N: u32 = 1_000_000;
 const N_SHARDS: u32 = 64;

@@ -3,7 +3,7 @@
 use std::hint::black_box;
 
 use faultline_model::job;
-use faultline_model::placement::rebalance::{KEYS_MAX, Setup, plan};
+use faultline_model::partitioning::placement::rebalance::{KEYS_MAX, Setup, plan};
 
 fn main() {
     let setup = Setup { n_keys: KEYS_MAX, ..Setup::default() };

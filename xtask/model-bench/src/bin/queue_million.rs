@@ -2,7 +2,7 @@
 
 use std::hint::black_box;
 
-use faultline_model::queueing::{Setup, run};
+use faultline_model::topics::queueing::{Setup, run};
 
 fn main() {
     let setup = Setup { n_requests: 1_000_000, ..Setup::DEFAULT };

@@ -3,8 +3,8 @@
 use std::hint::black_box;
 
 use faultline_model::job;
-use faultline_model::retry_storm::{ServiceJob, Settings};
-use faultline_model::tick::Tick;
+use faultline_model::topics::retry_storm::{ServiceJob, Settings};
+use faultline_model::units::tick::Tick;
 
 const END_S: u64 = 136;
 

@@ -7,7 +7,7 @@
 //! One button always advances and another always opens the previous slide, so a two-key remote is enough. Outside the
 //! story, the slide shows the lecturer's own run below an editable question.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::content::{self, Answer, Exercise, LabExercises};
 use faultline_ui::term::with_terms;

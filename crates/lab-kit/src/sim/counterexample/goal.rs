@@ -1,7 +1,7 @@
 //! Challenges that ask the user to violate a property by hand. Once one is solved, the search reports whether a shorter
 //! run exists.
 
-use faultline_model::checks::{Property, Verdict};
+use faultline_model::analysis::checks::{Property, Verdict};
 use faultline_platform::content::Exercise;
 use faultline_platform::query::encode_query;
 use faultline_ui::lazy::LazyView;

@@ -12,8 +12,8 @@ mod strings;
 
 use std::rc::Rc;
 
-use faultline_model::checks::Property;
-use faultline_model::counterexample::length;
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::length;
 use faultline_ui::lazy::{LazyView, use_lazy};
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::verdicts::guarantees_panel_with;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use faultline_jobs::tasks::{SearchTask, Searchable};
-use faultline_model::checks::Property;
-use faultline_model::counterexample::{Counterexample, Scope, Search, SearchResult, SearchSpec};
-use faultline_model::protocol::Protocol;
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::{Counterexample, Scope, Search, SearchResult, SearchSpec};
+use faultline_model::sim::protocol::Protocol;
 use faultline_platform::browser;
 use faultline_platform::jobs::{self, use_job};
 use faultline_ui::widgets::{dynamic_text, paragraph, tool_button};

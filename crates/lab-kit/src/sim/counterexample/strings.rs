@@ -1,10 +1,10 @@
 //! UI strings of the counterexample search.
 
-use faultline_model::checks::Property;
-use faultline_model::counterexample::{Counterexample, SearchResult};
-use faultline_model::history::{Command, Operation, Outcome};
-use faultline_model::ids::Endpoint;
-use faultline_model::scenario::{Action, HoldTarget, Links, Step};
+use faultline_model::analysis::checks::Property;
+use faultline_model::analysis::counterexample::{Counterexample, SearchResult};
+use faultline_model::sim::history::{Command, Operation, Outcome};
+use faultline_model::sim::scenario::{Action, HoldTarget, Links, Step};
+use faultline_model::units::ids::Endpoint;
 use faultline_platform::format::{format_thousands, pluralise};
 use faultline_platform::jobs::ProgressStrings;
 use faultline_viz::names::Names;

@@ -5,11 +5,11 @@
 //! differing keys among millions without sending every digest; for a handful of keys a list is enough.
 
 use super::{Hint, Leaderless, Message, Note, Replica, Timer};
-use crate::ids::ShortStr;
-use crate::prng::Fnv1a;
-use crate::protocol::Outbox;
 use crate::protocols::versions::Versions;
-use crate::tick::Tick;
+use crate::sim::protocol::Outbox;
+use crate::units::ids::ShortStr;
+use crate::units::prng::Fnv1a;
+use crate::units::tick::Tick;
 
 impl Leaderless {
     pub(super) fn start_background(&self, replica: &mut Replica, out: &mut Outbox<Leaderless>) {

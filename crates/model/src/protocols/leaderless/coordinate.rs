@@ -7,12 +7,12 @@
 //! After responding, the coordinator keeps collecting replies for read repair until its timeout.
 
 use super::{Conflicts, Leaderless, Message, Note, Repair, Replica, Timer, read_values};
-use crate::history::{Command, Outcome, ReadValue, Value};
-use crate::ids::OpId;
-use crate::protocol::{Answer, Origin, Outbox, Request};
+use crate::protocols::quorum_system::members;
+use crate::protocols::version::{Dot, Stamp, VersionVector};
 use crate::protocols::versions::{self, Version, Versions};
-use crate::quorum_system::members;
-use crate::version::{Dot, Stamp, VersionVector};
+use crate::sim::history::{Command, Outcome, ReadValue, Value};
+use crate::sim::protocol::{Answer, Origin, Outbox, Request};
+use crate::units::ids::OpId;
 
 /// The coordinator's state for one operation.
 #[derive(Clone, Debug)]

@@ -1,7 +1,7 @@
 //! Replicas that stand in a row between two clients, so that each is nearer to one client than to the other.
 
-use crate::ids::Endpoint;
-use crate::tick::Tick;
+use crate::units::ids::Endpoint;
+use crate::units::tick::Tick;
 
 /// The one-way latencies from a client to its nearest and its farthest replica.
 ///
@@ -10,7 +10,7 @@ use crate::tick::Tick;
 ///
 /// ```
 /// use faultline_model::protocols::leaderless::Distances;
-/// use faultline_model::tick::Tick;
+/// use faultline_model::units::tick::Tick;
 ///
 /// let distances = Distances::new(Tick::from_millis(5), Tick::from_millis(45)).expect("near is not beyond far");
 /// let from_client = |client| [0, 1, 2].map(|replica| distances.to_replica(3, client, replica).0 / 1_000);

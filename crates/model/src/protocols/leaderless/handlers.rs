@@ -1,10 +1,10 @@
 //! The handlers for messages and timers, and the questions about quorums that they ask.
 
 use super::{Conflicts, Leaderless, Message, Note, Replica, Timer, Version};
-use crate::protocol::{Outbox, Protocol, StoredValue};
+use crate::protocols::quorum_system::Quorum;
+use crate::protocols::version::COUNTED_MAX;
 use crate::protocols::versions::{self, Versions};
-use crate::quorum_system::Quorum;
-use crate::version::COUNTED_MAX;
+use crate::sim::protocol::{Outbox, Protocol, StoredValue};
 
 impl Leaderless {
     /// Merges `new` into `versions`, and returns whether they changed.
@@ -144,10 +144,10 @@ fn shortfall(replicas: u32, size: u8, quorum: Option<&Quorum>) -> (u8, u8) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checks::Property;
-    use crate::prng;
-    use crate::tick::Tick;
-    use crate::world::{Setup, run};
+    use crate::analysis::checks::Property;
+    use crate::sim::world::{Setup, run};
+    use crate::units::prng;
+    use crate::units::tick::Tick;
 
     #[test]
     fn replicas_that_respect_causality_converge_whatever_their_clocks() {

@@ -3,9 +3,9 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::Value;
-use crate::ids::{OpId, ShortStr};
 use crate::protocols::versions::{Values, Versions};
+use crate::sim::history::Value;
+use crate::units::ids::{OpId, ShortStr};
 
 /// A message between replicas.
 #[derive(Clone, Debug)]

@@ -22,7 +22,10 @@ mod coordinate;
 mod distances;
 mod handlers;
 mod message;
+pub mod quorum_round;
 mod refusal;
+pub mod staleness;
+pub mod wars;
 
 pub use super::versions::{Conflicts, Version};
 use coordinate::PendingOp;
@@ -31,12 +34,12 @@ pub use message::{Message, Note};
 
 use super::discards::{DiscardLog, Merge};
 use super::versions::{self, Versions};
-use crate::history::ReadValue;
-use crate::ids::{Endpoint, OpId, ShortStr};
-use crate::maths::latency::Leg;
-use crate::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
-use crate::quorum_system::{QuorumSystem, RoundTrips};
-use crate::tick::Tick;
+use crate::protocols::quorum_system::{QuorumSystem, RoundTrips};
+use crate::sim::history::ReadValue;
+use crate::sim::latency::Leg;
+use crate::sim::protocol::{Answer, Origin, Outbox, Protocol, Request, StoredValue};
+use crate::units::ids::{Endpoint, OpId, ShortStr};
+use crate::units::tick::Tick;
 
 /// Configuration of leaderless replication.
 #[derive(Clone, Debug, PartialEq, Eq)]

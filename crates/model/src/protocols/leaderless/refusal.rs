@@ -1,8 +1,8 @@
 //! Failure detection: a coordinator that cannot reach a quorum refuses a request at once.
 
 use super::Leaderless;
-use crate::history::{Command, Outcome};
-use crate::protocol::Outbox;
+use crate::sim::history::{Command, Outcome};
+use crate::sim::protocol::Outbox;
 
 impl Leaderless {
     /// Returns the refusal of a request for which the coordinator cannot reach a quorum, even with fallbacks.
@@ -51,7 +51,7 @@ fn covered_by_fallbacks(config: &Leaderless, out: &Outbox<Leaderless>) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::world::{Setup, run};
+    use crate::sim::world::{Setup, run};
 
     fn outcomes(cluster: &Leaderless, steps: &str) -> Vec<String> {
         let setup = Setup::from_steps(cluster, steps).expect(steps);

@@ -8,9 +8,9 @@ use std::rc::Rc;
 
 use super::probe::sample;
 use super::{Member, Membership, MembershipUpdate, Message, Note, Replica, State, Swim, Timer};
-use crate::maths::membership::suspicion;
-use crate::protocol::Outbox;
-use crate::tick::Tick;
+use crate::protocols::membership::formulas::suspicion;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 /// An update in the retransmit queue.
 #[derive(Clone, Copy, Debug)]

@@ -2,9 +2,9 @@
 //! independently.
 
 use super::{Detector, Membership, Message, Note, Replica, State, Timer};
-use crate::maths::membership::phi_timeout;
-use crate::protocol::Outbox;
-use crate::tick::Tick;
+use crate::protocols::membership::formulas::phi_timeout;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 /// Statistics of one peer's heartbeat arrivals.
 #[derive(Clone, Copy, Debug, Default)]

@@ -14,9 +14,9 @@ use rand_xoshiro::rand_core::Rng;
 
 use super::{State, Swim};
 use crate::job::Job;
-use crate::maths::membership::{shortest_suspicion, suspicion};
-use crate::prng::{SimRng, stream};
-use crate::tick::Tick;
+use crate::protocols::membership::formulas::{shortest_suspicion, suspicion};
+use crate::units::prng::{SimRng, stream};
+use crate::units::tick::Tick;
 
 /// Maximum cluster size.
 pub const NODES_MAX: u32 = 1_000;

@@ -16,6 +16,7 @@
 //! Not modelled: joining and leaving, full state synchronisation, Lifeguard's local health awareness, the TCP fallback
 //! probe and the message size limit.
 
+pub mod formulas;
 mod gossip;
 mod heartbeat;
 pub mod large_cluster;
@@ -26,12 +27,12 @@ mod views;
 pub use message::{MembershipUpdate, Message, Note};
 pub use views::{CrashDetection, FalsePositive, MembershipViews, StateChange};
 
-use crate::history::Value;
-use crate::ids::OpId;
-use crate::maths::latency::Leg;
-use crate::maths::membership::{Intervals, phi_quantile, shortest_suspicion};
-use crate::protocol::{Outbox, Protocol, Request, StoredValue};
-use crate::tick::Tick;
+use crate::protocols::membership::formulas::{Intervals, phi_quantile, shortest_suspicion};
+use crate::sim::history::Value;
+use crate::sim::latency::Leg;
+use crate::sim::protocol::{Outbox, Protocol, Request, StoredValue};
+use crate::units::ids::OpId;
+use crate::units::tick::Tick;
 use gossip::Broadcast;
 use heartbeat::HeartbeatStats;
 use probe::{Probe, Relay};
@@ -39,7 +40,7 @@ use probe::{Probe, Relay};
 /// Configuration of the membership protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Membership {
-    /// Number of nodes, 2 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX). Must equal the run's number of replicas.
+    /// Number of nodes, 2 to [`REPLICAS_MAX`](crate::units::ids::REPLICAS_MAX). Must equal the run's number of replicas.
     pub n: u8,
     pub detector: Detector,
     /// Probe or heartbeat interval.

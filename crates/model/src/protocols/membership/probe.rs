@@ -4,8 +4,8 @@
 //! every other at least once in two rounds, which bounds the detection time.
 
 use super::{Membership, MembershipUpdate, Message, Note, Replica, State, Swim, Timer};
-use crate::protocol::Outbox;
-use crate::tick::Tick;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 /// An outstanding probe.
 #[derive(Clone, Copy, Debug)]

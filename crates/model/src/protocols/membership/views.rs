@@ -5,9 +5,9 @@
 //! the ground truth.
 
 use super::{Membership, Note, State};
-use crate::scenario::Action;
-use crate::tick::Tick;
-use crate::trace::{EventKind, Trace};
+use crate::sim::scenario::Action;
+use crate::sim::trace::{EventKind, Trace};
+use crate::units::tick::Tick;
 
 /// A change in one node's view of another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

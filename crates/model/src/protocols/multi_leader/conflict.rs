@@ -14,13 +14,13 @@ use std::rc::Rc;
 
 use super::versions::{self, Conflicts, Version, Versions};
 use super::{Entry, KeyState, MultiLeader, Note, Replica};
-use crate::history::{Command, Outcome, Value};
-use crate::ids::ShortStr;
-use crate::protocol::{Answer, Origin, Outbox, Request};
 use crate::protocols::counter_crdt::CounterCrdt;
 use crate::protocols::discards::Merge;
-use crate::tick::Tick;
-use crate::version::{Dot, Stamp, VersionVector};
+use crate::protocols::version::{Dot, Stamp, VersionVector};
+use crate::sim::history::{Command, Outcome, Value};
+use crate::sim::protocol::{Answer, Origin, Outbox, Request};
+use crate::units::ids::ShortStr;
+use crate::units::tick::Tick;
 
 /// The state that a write builds on.
 struct WriteBase {

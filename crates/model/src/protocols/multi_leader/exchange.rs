@@ -12,7 +12,7 @@
 use std::rc::Rc;
 
 use super::{Entry, HopKind, Message, MultiLeader, Note, Replica, Timer, Topology};
-use crate::protocol::Outbox;
+use crate::sim::protocol::Outbox;
 
 /// The sending end of a replication channel.
 #[derive(Clone, Debug)]

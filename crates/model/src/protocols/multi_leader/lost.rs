@@ -1,14 +1,14 @@
 //! Finds the writes lost to last-write-wins, from the notes in a trace.
 //!
 //! A write is lost when its own leader drops it for one with a later timestamp, and no write that had seen it has been
-//! accepted by then. This can report more than [`acked_write_lost`](crate::checks::acked_write_lost), which looks only
+//! accepted by then. This can report more than [`acked_write_lost`](crate::analysis::checks::acked_write_lost), which looks only
 //! at the final state and, without provenance, treats the earlier of two consecutive writes as replaced even if they
 //! were causally concurrent.
 
 use super::{MultiLeader, Note};
-use crate::ids::OpId;
-use crate::tick::Tick;
-use crate::trace::{EventKind, Trace};
+use crate::sim::trace::{EventKind, Trace};
+use crate::units::ids::OpId;
+use crate::units::tick::Tick;
 
 /// A write lost to last-write-wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

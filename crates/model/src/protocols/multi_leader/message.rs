@@ -4,10 +4,10 @@ use std::fmt;
 use std::rc::Rc;
 
 use super::{Conflicts, Entry, Version};
-use crate::history::Value;
-use crate::ids::ShortStr;
-use crate::protocol::Request;
 use crate::protocols::versions::{Values, Versions};
+use crate::sim::history::Value;
+use crate::sim::protocol::Request;
+use crate::units::ids::ShortStr;
 
 /// A message between replicas.
 #[derive(Clone, Debug)]

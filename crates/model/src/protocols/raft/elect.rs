@@ -8,8 +8,8 @@
 //! (Ongaro's thesis, §9.6). A server that rejoins after a partition then cannot disrupt the leader.
 
 use super::{LogPosition, Message, Note, Progress, Raft, Replica, Role, SafetyRule, Timer, VoteRejection};
-use crate::protocol::Outbox;
-use crate::tick::Tick;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 impl Raft {
     /// Returns the id and the full length of a server's running election timer. Each reset changes the id.

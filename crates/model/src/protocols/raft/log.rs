@@ -3,9 +3,9 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::history::{Outcome, ReadValue, Value};
-use crate::ids::{OpId, ShortStr};
-use crate::protocol::{Origin, StoredValue};
+use crate::sim::history::{Outcome, ReadValue, Value};
+use crate::sim::protocol::{Origin, StoredValue};
+use crate::units::ids::{OpId, ShortStr};
 
 /// A log entry: one client operation and its effect.
 #[derive(Debug, PartialEq, Eq)]

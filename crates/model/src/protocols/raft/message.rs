@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::start::NOBODY;
 use super::{Entry, LogPosition};
-use crate::protocol::Request;
+use crate::sim::protocol::Request;
 
 /// A message between servers. The variants have the names that the paper gives them.
 #[derive(Clone, Debug)]

@@ -24,6 +24,7 @@
 //! follower).
 
 mod elect;
+pub mod election;
 mod initial_logs;
 mod log;
 mod message;
@@ -37,17 +38,17 @@ pub use log::{Entry, LogPosition};
 pub use message::{AppendResult, Message, Note, VoteRejection};
 pub use rules::{SafetyRule, SafetyRules};
 
-use crate::maths::latency::Leg;
-use crate::prng::Fnv1a;
-use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
-use crate::tick::Tick;
+use crate::sim::latency::Leg;
+use crate::sim::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
+use crate::units::prng::Fnv1a;
+use crate::units::tick::Tick;
 use log::Log;
 
 /// Raft configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Raft {
-    /// Number of servers, 1 to [`REPLICAS_MAX`](crate::ids::REPLICAS_MAX). Must equal the run's number of replicas.
+    /// Number of servers, 1 to [`REPLICAS_MAX`](crate::units::ids::REPLICAS_MAX). Must equal the run's number of replicas.
     /// `r0` starts as leader of term 1, unless there are [`Self::initial_logs`].
     pub n: u8,
     /// Heartbeat interval. With 0, a leader sends only one heartbeat, when it is elected.

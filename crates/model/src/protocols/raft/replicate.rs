@@ -5,9 +5,9 @@
 //! entries of its own term; earlier entries are committed along with them.
 
 use super::{AppendResult, Entry, LogPosition, Message, Note, Progress, Raft, Replica, Role, SafetyRule, Timer};
-use crate::protocol::{Answer, Outbox, Request};
-use crate::tick::Tick;
-use crate::version::VersionVector;
+use crate::protocols::version::VersionVector;
+use crate::sim::protocol::{Answer, Outbox, Request};
+use crate::units::tick::Tick;
 
 impl Raft {
     /// Appends a request to the leader's log and sends it to the followers that are up to date.

@@ -1,7 +1,7 @@
 //! Starts a server from a given log.
 
 use super::{Entry, InitialLogs, Replica};
-use crate::ids::{OpId, ShortStr};
+use crate::units::ids::{OpId, ShortStr};
 
 /// The client and the accepting server of a given entry, which no request created.
 pub(super) const NOBODY: u8 = u8::MAX;
@@ -26,9 +26,9 @@ mod tests {
     use super::super::initial_logs::tests::{FIGURE_7, FIGURE_8C};
     use super::*;
     use crate::protocols::raft::Raft;
-    use crate::scenario::parse_steps;
-    use crate::tick::Tick;
-    use crate::world::{Setup, run};
+    use crate::sim::scenario::parse_steps;
+    use crate::sim::world::{Setup, run};
+    use crate::units::tick::Tick;
 
     fn setup(n_replicas: u8, steps: &str) -> Setup {
         let (steps, errors) = parse_steps(steps);

@@ -10,12 +10,12 @@
 use std::ops::Range;
 
 use super::Raft;
-use crate::ids::ShortStr;
 use crate::job::Job;
-use crate::random_faults::{END, faults};
-use crate::scenario::{Action, ClientRequest, Repeat, Step};
-use crate::tick::Tick;
-use crate::world::{Run, Setup, run};
+use crate::sim::random_faults::{END, faults};
+use crate::sim::scenario::{Action, ClientRequest, Repeat, Step};
+use crate::sim::world::{Run, Setup, run};
+use crate::units::ids::ShortStr;
+use crate::units::tick::Tick;
 
 /// Number of runs. Their seeds count up from 0.
 pub const N_RUNS: u32 = 1_000;
@@ -82,10 +82,10 @@ pub fn steps(seed: u32, n_replicas: u8) -> Vec<Step> {
     let increments = (0..N_CLIENTS).map(|client| {
         let at = Tick(10_000 + WRITES_EVERY.0 / u64::from(N_CLIENTS) * u64::from(client));
         let repeat = Some(Repeat { until: END, every: WRITES_EVERY });
-        Step { at, repeat, action: request(client, crate::history::Command::Increment(1)) }
+        Step { at, repeat, action: request(client, crate::sim::history::Command::Increment(1)) }
     });
     let mut steps: Vec<Step> = increments.chain(faults(seed.into(), n_replicas)).collect();
-    steps.push(Step::once(LAST_READ, request(0, crate::history::Command::Read)));
+    steps.push(Step::once(LAST_READ, request(0, crate::sim::history::Command::Read)));
     steps
 }
 

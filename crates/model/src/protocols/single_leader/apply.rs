@@ -6,8 +6,8 @@
 //! [hides the others](SingleLeader::hides_unacknowledged). A new leader first applies its whole backlog.
 
 use super::{Apply, Entry, Note, Replica, SingleLeader, Timer};
-use crate::protocol::Outbox;
-use crate::tick::Tick;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 impl SingleLeader {
     /// Appends an entry to the log, and applies it or starts its lag.

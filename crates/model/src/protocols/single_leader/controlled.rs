@@ -1,4 +1,4 @@
-//! Failover as in Kafka: the [controller](crate::controller) elects any in-sync replica that is up.
+//! Failover as in Kafka: the [controller](crate::sim::controller) elects any in-sync replica that is up.
 //!
 //! It takes the place of the majority vote if there is an [in-sync set](super::in_sync). The replicas need no majority
 //! among themselves, because the controller has to approve every change of the set:
@@ -10,13 +10,13 @@
 //! A follower's ping timeout stands in for the leader's session timeout at the controller. The first member to suspect
 //! a leader that has crashed or is cut off from the controller is elected.
 //!
-//! Only a [`Simulator`](crate::world::Simulator) has a controller. The model checkers keep the majority vote.
+//! Only a [`Simulator`](crate::sim::world::Simulator) has a controller. The model checkers keep the majority vote.
 //!
 //! Not modelled: preferred leaders, and Kafka 4's eligible leader replicas.
 
 use super::{Replica, SingleLeader, Term};
-use crate::controller::Assignment;
-use crate::protocol::Outbox;
+use crate::sim::controller::Assignment;
+use crate::sim::protocol::Outbox;
 
 impl SingleLeader {
     /// Places a replica under the controller at the start of the run, if the settings call for one.

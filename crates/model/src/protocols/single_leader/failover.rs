@@ -37,9 +37,9 @@ use std::rc::Rc;
 use super::controlled::current_assignment;
 use super::log::TermEnds;
 use super::{Message, Note, Replica, SingleLeader, Term, Timer};
-use crate::protocol::Outbox;
-use crate::quorum_system::members;
-use crate::tick::Tick;
+use crate::protocols::quorum_system::members;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 /// Failover settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

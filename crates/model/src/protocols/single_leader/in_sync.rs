@@ -14,10 +14,10 @@
 
 use super::lead::LeaderState;
 use super::{Replica, SingleLeader, Term, Timer};
-use crate::history::Outcome;
-use crate::protocol::{Answer, Outbox, Request};
-use crate::quorum_system::members;
-use crate::tick::Tick;
+use crate::protocols::quorum_system::members;
+use crate::sim::history::Outcome;
+use crate::sim::protocol::{Answer, Outbox, Request};
+use crate::units::tick::Tick;
 
 /// The replicas that must store a write before it is acknowledged: the `acks` of a Kafka producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

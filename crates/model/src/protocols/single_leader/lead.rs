@@ -10,10 +10,10 @@ use std::collections::VecDeque;
 
 use super::reads::index_context;
 use super::{Entry, Message, Note, Replica, SingleLeader, Timer};
-use crate::history::{Outcome, Value};
-use crate::ids::{OpId, ShortStr};
-use crate::protocol::{Answer, Origin, Outbox, Request};
-use crate::tick::Tick;
+use crate::sim::history::{Outcome, Value};
+use crate::sim::protocol::{Answer, Origin, Outbox, Request};
+use crate::units::ids::{OpId, ShortStr};
+use crate::units::tick::Tick;
 
 /// A leader's volatile state, lost on a crash or when it steps down.
 #[derive(Clone, Debug)]

@@ -5,9 +5,9 @@
 //! Ousterhout, "In search of an understandable consensus algorithm", 2014). It holds only with fencing; without it,
 //! each replica keeps the first entry that it received at an index.
 
-use crate::history::{ReadValue, Value};
-use crate::ids::{OpId, ShortStr};
-use crate::protocol::StoredValue;
+use crate::sim::history::{ReadValue, Value};
+use crate::sim::protocol::StoredValue;
+use crate::units::ids::{OpId, ShortStr};
 
 /// A leader's term. Elections on different sides of a partition may choose the same number, so the leader is part of
 /// the term.

@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use super::log::TermEnds;
 use super::{Entry, Term};
-use crate::history::{Command, Value};
-use crate::ids::ShortStr;
-use crate::protocol::Request;
-use crate::scenario::ms;
-use crate::tick::Tick;
+use crate::sim::history::{Command, Value};
+use crate::sim::protocol::Request;
+use crate::sim::scenario::ms;
+use crate::units::ids::ShortStr;
+use crate::units::tick::Tick;
 
 /// A message between replicas.
 #[derive(Clone, Debug)]

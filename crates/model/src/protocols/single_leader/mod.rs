@@ -41,11 +41,11 @@ pub use reads::Reads;
 
 use std::collections::VecDeque;
 
-use crate::controller::Assignment;
-use crate::ids::{OpId, ShortStr};
-use crate::maths::latency::{Latency, Leg};
-use crate::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
-use crate::tick::Tick;
+use crate::sim::controller::Assignment;
+use crate::sim::latency::{Latency, Leg};
+use crate::sim::protocol::{Origin, Outbox, Protocol, Request, StoredValue};
+use crate::units::ids::{OpId, ShortStr};
+use crate::units::tick::Tick;
 use failover::{Election, FailureDetector};
 use lead::LeaderState;
 use log::Log;

@@ -4,12 +4,12 @@
 //! one on another replica, or see an effect before its cause. Three remedies are implemented: read everything from the
 //! leader, read the keys that the client has written from the leader, or wait until the replica has applied what the
 //! client has seen. For the last, the client's session keeps the highest log index seen per key; indices can go back if
-//! a failover discards entries. Sticky sessions are a client-side remedy ([`Routing`](crate::world::Routing)).
+//! a failover discards entries. Sticky sessions are a client-side remedy ([`Routing`](crate::sim::world::Routing)).
 
 use super::{Message, Note, Replica, SingleLeader};
-use crate::history::{Command, Outcome};
-use crate::protocol::{Answer, Outbox, Request};
-use crate::version::{Dot, VersionVector};
+use crate::protocols::version::{Dot, VersionVector};
+use crate::sim::history::{Command, Outcome};
+use crate::sim::protocol::{Answer, Outbox, Request};
 
 /// Maximum number of forwards: to the leader, and once more if it has been replaced.
 const HOPS_MAX: u8 = 2;

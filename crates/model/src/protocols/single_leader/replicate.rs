@@ -13,8 +13,8 @@
 use std::rc::Rc;
 
 use super::{Entry, Message, Note, Replica, SingleLeader, Term, Timer};
-use crate::protocol::Outbox;
-use crate::tick::Tick;
+use crate::sim::protocol::Outbox;
+use crate::units::tick::Tick;
 
 /// Maximum number of entries per message.
 const BATCH_MAX: usize = 32;
@@ -162,8 +162,8 @@ impl SingleLeader {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse_steps;
-    use crate::world::{Setup, run};
+    use crate::sim::scenario::parse_steps;
+    use crate::sim::world::{Setup, run};
 
     /// Returns what c1 reads at r1 after the leader crashed, 5 ms after acknowledging a write.
     fn read_after_crash(batch_delay: Tick) -> String {

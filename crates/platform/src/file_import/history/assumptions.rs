@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use faultline_model::consistency::{
+use faultline_model::analysis::consistency::{
     Assessment, Completion, FULL_BUDGET, History, LongCheck, Model, Op, OpKind, ParseError, assess_short,
 };
 use faultline_model::job::Job;

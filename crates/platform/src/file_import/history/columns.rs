@@ -1,6 +1,6 @@
 //! The columns of a table of operations, and the names that people give them.
 
-use faultline_model::consistency::Completion;
+use faultline_model::analysis::consistency::Completion;
 
 use super::{keyword, parse_kind};
 use crate::query::truncate;

@@ -1,6 +1,6 @@
 //! Finds the header and the rows of operations in a CSV file, among what spreadsheets add around them.
 
-use faultline_model::consistency::ParseError;
+use faultline_model::analysis::consistency::ParseError;
 
 use super::columns::is_known;
 use super::recording::Recording;

@@ -2,7 +2,7 @@
 
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
-use faultline_model::consistency::ParseError;
+use faultline_model::analysis::consistency::ParseError;
 
 use super::events::{Event, Pairing};
 use super::recording::Recording;

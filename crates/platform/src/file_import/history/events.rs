@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_model::consistency::{Completion, Op, OpKind, ParseError, Record, Time};
+use faultline_model::analysis::consistency::{Completion, Op, OpKind, ParseError, Record, Time};
 
 use super::recording::Recording;
 use super::{DEFAULT_KEY, Datum, client_name, error, parse_kind};

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::consistency::ParseError;
+use faultline_model::analysis::consistency::ParseError;
 use serde_json::value::RawValue;
 
 use super::events::{Event, Pairing};

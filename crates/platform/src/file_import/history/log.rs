@@ -5,7 +5,7 @@
 //! INFO  [jepsen worker 3] jepsen.print: 3   :fail   :cas   [1 2]   :not-leader
 //! ```
 
-use faultline_model::consistency::ParseError;
+use faultline_model::analysis::consistency::ParseError;
 
 use super::edn::{read_value, simplify};
 use super::events::{Event, Pairing};

@@ -21,7 +21,7 @@ mod tests;
 mod times;
 
 pub use assumptions::{Assumptions, Change, Choices, Dependency, ImportedHistory, Interpretation};
-use faultline_model::consistency::{OpKind, ParseError};
+use faultline_model::analysis::consistency::{OpKind, ParseError};
 use faultline_model::job;
 use recording::Recording;
 

@@ -1,6 +1,6 @@
 //! What a file says about its operations, before any assumption is made.
 
-use faultline_model::consistency::{
+use faultline_model::analysis::consistency::{
     Completion, History, OPS_MAX, OpKind, ParseError, Record, Time, resolve_nil_spellings,
 };
 

@@ -1,6 +1,6 @@
 //! Tables with one row per operation, from CSV or JSON lines.
 
-use faultline_model::consistency::{Completion, Op, OpKind, ParseError, Record};
+use faultline_model::analysis::consistency::{Completion, Op, OpKind, ParseError, Record};
 
 use super::columns::{Column, Places, parse_outcome};
 use super::recording::Recording;

@@ -1,5 +1,5 @@
 use expect_test::expect;
-use faultline_model::consistency::{FULL_BUDGET, History, Model, assess};
+use faultline_model::analysis::consistency::{FULL_BUDGET, History, Model, assess};
 use proptest::prelude::*;
 
 use super::*;

@@ -1,6 +1,6 @@
 //! Reads the times of a table, whose points and commas may be decimal or thousands separators.
 
-use faultline_model::consistency::{ParseError, Time};
+use faultline_model::analysis::consistency::{ParseError, Time};
 
 use super::error;
 use crate::number::to_ascii;

@@ -1,6 +1,6 @@
 //! Marks a number in a story against its author's answer. Unlike a card's, that may be negative and have any unit.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::number::{Number, to_ascii};
 
 use super::{

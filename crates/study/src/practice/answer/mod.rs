@@ -13,8 +13,8 @@
 
 pub mod authored;
 
-use faultline_model::maths::probability::Probability;
-use faultline_model::tick::Tick;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::tick::Tick;
 use faultline_platform::content::Unit;
 use faultline_platform::number::{Number, Numeral, count_of_nines, is_ambiguous, ratio, time_unit, to_ascii};
 use faultline_platform::query::truncate;

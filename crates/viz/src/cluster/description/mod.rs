@@ -4,7 +4,7 @@ mod clients;
 mod network;
 mod servers;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::join_words;
 
 use super::canvas::{Canvas, SystemFrame};

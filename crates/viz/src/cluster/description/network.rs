@@ -1,8 +1,8 @@
 //! Who is partitioned from whom, and which other links are cut or delayed.
 
-use faultline_model::fault_state::FaultState;
-use faultline_model::ids::Endpoint::{Client, Replica};
-use faultline_model::quorum_system::{first, members};
+use faultline_model::analysis::fault_state::FaultState;
+use faultline_model::protocols::quorum_system::{first, members};
+use faultline_model::units::ids::Endpoint::{Client, Replica};
 
 use super::SystemState;
 use crate::cluster::actions::{held_link, steps_until};

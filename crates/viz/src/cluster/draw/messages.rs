@@ -1,6 +1,6 @@
 //! Messages in flight.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_ui::icon::HEART;
 use yew::prelude::*;
 

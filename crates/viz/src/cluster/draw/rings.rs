@@ -1,6 +1,6 @@
 //! The rings that fill while clients wait. A full ring is a timeout.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::fixed;
 use yew::prelude::*;
 

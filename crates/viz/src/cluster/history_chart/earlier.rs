@@ -1,6 +1,6 @@
 //! The end of the run that a changed setting has replaced. The history chart shows it faded, for comparison.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::prelude::*;
 
 use super::ChartGeometry;

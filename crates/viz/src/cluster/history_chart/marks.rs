@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_ui::memo::{Identity, memo};
 use web_sys::Element;

@@ -7,8 +7,8 @@ mod marks;
 
 use std::rc::Rc;
 
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
+use faultline_model::sim::scenario::Action;
+use faultline_model::units::tick::Tick;
 use faultline_ui::icon;
 use faultline_ui::memo::{Deferred, Identity, Memo, MemoKey, memo};
 use yew::prelude::*;

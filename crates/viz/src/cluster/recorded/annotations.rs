@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::tick::Tick;
-use faultline_model::trace::Recording;
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::sim::trace::Recording;
+use faultline_model::units::tick::Tick;
 use faultline_ui::memo::memo;
 use yew::prelude::*;
 

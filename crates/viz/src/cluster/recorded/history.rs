@@ -1,10 +1,10 @@
 //! The history chart and the caption of a finished run.
 
-use faultline_model::history::{Command, Operation, Value};
-use faultline_model::ids::MessageId;
-use faultline_model::scenario::Action;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, Event, EventKind};
+use faultline_model::sim::history::{Command, Operation, Value};
+use faultline_model::sim::scenario::Action;
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind};
+use faultline_model::units::ids::MessageId;
+use faultline_model::units::tick::Tick;
 
 use super::RecordedCluster;
 use crate::captions::{event_caption, message_sentence, result_sentence};

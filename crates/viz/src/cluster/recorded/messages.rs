@@ -1,8 +1,8 @@
 //! The messages of a finished run: in flight, held, duplicated or lost.
 
-use faultline_model::ids::{Endpoint, MessageId};
-use faultline_model::tick::Tick;
-use faultline_model::trace::MessageRecord;
+use faultline_model::sim::trace::MessageRecord;
+use faultline_model::units::ids::{Endpoint, MessageId};
+use faultline_model::units::tick::Tick;
 use yew::prelude::*;
 
 use super::RecordedCluster;

@@ -14,9 +14,9 @@ pub mod view;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_model::explain::RunFacts;
-use faultline_model::ids::OpId;
-use faultline_model::tick::Tick;
+use faultline_model::analysis::explain::RunFacts;
+use faultline_model::units::ids::OpId;
+use faultline_model::units::tick::Tick;
 
 use self::layout::{Census, Format};
 use super::actions::to_endpoint;

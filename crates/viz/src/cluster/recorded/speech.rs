@@ -1,8 +1,8 @@
 //! What the clients of a finished run say: their request, and then its result.
 
-use faultline_model::history::{Command, Operation, Outcome, ReadValue};
-use faultline_model::ids::Endpoint;
-use faultline_model::tick::Tick;
+use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 
 use super::{Anomaly, Holdings, RecordedCluster};
 use crate::cluster::draw::{Utterance, participant_name};

@@ -1,8 +1,8 @@
 //! The latest operations: with their response times, or under two policies side by side. The wide picture lists them
 //! in a panel on its right, and the narrow one in a strip at its bottom.
 
-use faultline_model::caching::cache_aside::{Read, Step};
-use faultline_model::tick::Tick;
+use faultline_model::topics::caching::cache_aside::{Read, Step};
+use faultline_model::units::tick::Tick;
 use faultline_viz::shapes::{SMALL, Tone, chip, lines, rect, rounded_rect, text};
 use yew::prelude::*;
 

@@ -12,7 +12,7 @@ mod traffic;
 pub mod wording;
 
 use faultline_lab_kit::editing::presses::Presses;
-use faultline_model::caching::cache_aside::Operation;
+use faultline_model::topics::caching::cache_aside::Operation;
 use faultline_viz::shapes::{self, picture_size};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The three rows of the picture: the users with their buttons, the cache with its entries, and the database.
 
 use faultline_lab_kit::editing::presses::PressTarget;
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cache_aside::{Entry, HIT_TIME, Operation, QUERY_TIME, Read};
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cache_aside::{Entry, HIT_TIME, Operation, QUERY_TIME, Read};
 use faultline_platform::format::milliseconds;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::shapes::{

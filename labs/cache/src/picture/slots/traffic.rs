@@ -1,6 +1,6 @@
 //! What passes between the rows. A hit turns round at the cache, and a miss goes on to the database.
 
-use faultline_model::caching::cache_aside::{Read, Step};
+use faultline_model::topics::caching::cache_aside::{Read, Step};
 use faultline_platform::format::counted;
 use faultline_viz::shapes::{Curve, Tone, arrow, chip, curve_path, disc, falling, stroke};
 use yew::prelude::*;

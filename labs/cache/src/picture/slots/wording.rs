@@ -1,7 +1,7 @@
 //! The sentences and labels of the picture of the slots.
 
-use faultline_model::caching::EvictionPolicy;
-use faultline_model::caching::cache_aside::{Entry, Read, Step};
+use faultline_model::topics::caching::EvictionPolicy;
+use faultline_model::topics::caching::cache_aside::{Entry, Read, Step};
 use faultline_platform::content::strip_terms;
 use faultline_platform::format::{counted, join_words, milliseconds, pluralise, whole_seconds};
 

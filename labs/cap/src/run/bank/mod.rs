@@ -13,13 +13,13 @@ use faultline_lab_kit::live::{
     ClientResult, Essential, Expression, LiveViewModel, MessageHop, Panel, ServerView, Speech, SpeechBuilder,
     TimeSeries, ValueStyle, essential_hops, single_value_server,
 };
-use faultline_model::closed_loop::{Phase, Round, play};
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::network::{NetworkSetup, for_each_link};
-use faultline_model::protocol::Protocol;
-use faultline_model::scenario::{Action, Links, Step, ms, parse_steps, write_steps};
-use faultline_model::tick::Tick;
-use faultline_model::world::Setup;
+use faultline_model::sim::closed_loop::{Phase, Round, play};
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::network::{NetworkSetup, for_each_link};
+use faultline_model::sim::protocol::Protocol;
+use faultline_model::sim::scenario::{Action, Links, Step, ms, parse_steps, write_steps};
+use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::requests::{RequestKind, RequestSpan};
 use faultline_viz::cluster::view_model::AnyTrace;

@@ -1,7 +1,7 @@
 //! What a bank did with the two withdrawals of one month, and how that is worded.
 
 use faultline_lab_kit::live::{ClientResult, Expression, OpStatus, Speech, ValueStyle};
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels;
 
 use super::{BALANCE, BANKS, MONTH};

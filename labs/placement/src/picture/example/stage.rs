@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::placement::example::N_KEYS;
+use faultline_model::partitioning::placement::example::N_KEYS;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The example's labels, captions and text report.
 
-use faultline_model::placement::example::{
+use faultline_model::partitioning::placement::example::{
     Axis, ExampleOutcome, HOT_WRITES, KeySet, N_KEYS, N_NEWEST, N_SERVERS, ServerLoad, TOTAL_WRITES, WRITE_LIMIT,
 };
-use faultline_model::placement::ring::node_label;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::{join_words, pluralise};
 
 use crate::settings::example::{ExampleConfig, Requests};

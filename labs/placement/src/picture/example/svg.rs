@@ -1,6 +1,6 @@
 //! Draws the example: keys, threads, the axis with its boundaries, the servers with their loads, and Ana.
 
-use faultline_model::placement::example::{N_KEYS, N_SERVERS, Record, TOTAL_WRITES, WRITE_LIMIT};
+use faultline_model::partitioning::placement::example::{N_KEYS, N_SERVERS, Record, TOTAL_WRITES, WRITE_LIMIT};
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::Expression;
 use faultline_viz::shapes::{

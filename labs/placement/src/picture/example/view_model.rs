@@ -1,6 +1,6 @@
 //! View model of the example: where each part is drawn, and what a position in the picture points at.
 
-use faultline_model::placement::example::{
+use faultline_model::partitioning::placement::example::{
     Axis, ExampleOutcome, KeySet, N_KEYS, N_NEWEST, N_SERVERS, Ranges, Record, ServerLoad,
 };
 

@@ -1,7 +1,7 @@
 //! The caption of a playing run whose replicas have distances. It changes once a round, so that there is time to read it.
 
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::{counted, join_words, pluralise};
 use faultline_viz::cluster::actions::server_list;
 use faultline_viz::cluster::clients::CompletedOp;

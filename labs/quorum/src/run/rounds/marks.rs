@@ -1,6 +1,6 @@
 //! The W and R badges, and the label of an overlap.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
 use faultline_viz::cluster::view_model::{Quorums, TimeSeries};
 

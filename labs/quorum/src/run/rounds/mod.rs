@@ -8,13 +8,13 @@ mod replies;
 mod sentences;
 
 use faultline_lab_kit::sim::violations::all_of;
-use faultline_model::explain::{Anomaly, RunFacts};
-use faultline_model::history::{Command, Operation, Outcome, Value};
-use faultline_model::ids::{Endpoint, OpId, ShortStr};
+use faultline_model::analysis::explain::{Anomaly, RunFacts};
 use faultline_model::protocols::leaderless::{Leaderless, Message};
-use faultline_model::quorum_system::members;
-use faultline_model::tick::Tick;
-use faultline_model::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::protocols::quorum_system::members;
+use faultline_model::sim::history::{Command, Operation, Outcome, Value};
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
+use faultline_model::units::ids::{Endpoint, OpId, ShortStr};
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::server_list;
 
 pub use self::digest::digest;

@@ -1,6 +1,6 @@
 //! The second line of a bubble, which counts a request's answers and then says how long it took.
 
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::{Expression, QuorumKind, SecondLine, Speech, TimeSeries};
 
 use super::Round;

@@ -1,7 +1,7 @@
 //! The replies that a coordinator received, and the names of their senders.
 
-use faultline_model::quorum_system::{Quorum, members};
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::{Quorum, members};
+use faultline_model::units::tick::Tick;
 use faultline_platform::format::join_words;
 use faultline_viz::cluster::actions::server_list;
 

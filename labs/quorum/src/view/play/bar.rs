@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::controls::switch_field::switch_field;
 use faultline_lab_kit::page_state::scene;
-use faultline_model::quorum_system::{Family, first, letters};
+use faultline_model::protocols::quorum_system::{Family, first, letters};
 use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;
 

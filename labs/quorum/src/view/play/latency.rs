@@ -1,7 +1,7 @@
 //! The working of the latency: the replicas' answers in the order of their arrival.
 
-use faultline_model::quorum_system::letters;
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::letters;
+use faultline_model::units::tick::Tick;
 use faultline_ui::table::{Row, head, row, table};
 use faultline_ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The map of W and R: the share of stale reads for every pair. Pressing a pair chooses it.
 
-use faultline_model::maths::quorum::is_overlapping;
-use faultline_model::maths::quorum_round::QuorumRound;
+use faultline_model::protocols::leaderless::quorum_round::QuorumRound;
+use faultline_model::protocols::quorum_system::formulas::is_overlapping;
 use faultline_platform::format::percent_number;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::memo::{Deferred, Memo, MemoKey};

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::controls::{Controls, field};
 use faultline_lab_kit::page_state::Mode;
-use faultline_model::tick::Tick;
+use faultline_model::units::tick::Tick;
 use yew::prelude::*;
 
 use super::QuorumSession;

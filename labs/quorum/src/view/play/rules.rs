@@ -1,6 +1,6 @@
 //! The two rules of overlap, each with a way to play two quorums that break it.
 
-use faultline_model::quorum_system::{VotingRules, first, letters};
+use faultline_model::protocols::quorum_system::{VotingRules, first, letters};
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::{dynamic_text, placeholder};
 use faultline_viz::cluster::actions::UserActionKind;

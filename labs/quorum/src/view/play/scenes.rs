@@ -4,10 +4,10 @@ use faultline_lab_kit::live::{LiveRun, OpStatus};
 use faultline_lab_kit::page_state::session::reveal_picture;
 use faultline_lab_kit::sim::live_params::{initial_config, phases};
 use faultline_lab_kit::sim::scenario::Scenario;
-use faultline_model::ids::Endpoint;
-use faultline_model::quorum_system::{first, members};
-use faultline_model::scenario::{Action, Links, Step};
-use faultline_model::tick::Tick;
+use faultline_model::protocols::quorum_system::{first, members};
+use faultline_model::sim::scenario::{Action, Links, Step};
+use faultline_model::units::ids::Endpoint;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use yew::prelude::*;
 

@@ -1,3 +1,0 @@
-//! Storage durability: what survives on disk after a crash.
-
-pub mod power_cut;

@@ -55,4 +55,12 @@ for (const [name, block, said] of [
     await page.getByRole("button", { name: "Export" }).click();
     expect((await download).suggestedFilename()).toBe("faultline-progress.csv");
   });
+
+  test(`with storage ${name}, homework warns before it begins, and does not promise to keep the answers`, async ({ page }) => {
+    await page.addInitScript(block);
+    await open(page, "exam/?seed=7&n=4&minutes=none&topics=cap&title=Week+3");
+    await expect(page.getByRole("button", { name: "Begin" })).toBeEnabled();
+    await expect(page.getByText("This browser keeps your answers.")).toHaveCount(0);
+    await expect(page.getByText("Keep this page open until you have handed in.")).toBeVisible();
+  });
 }

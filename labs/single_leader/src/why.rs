@@ -31,7 +31,8 @@ const FENCING: &str =
     "Fencing deposes an old leader once it hears of the new one. Until then, it still accepts writes.";
 
 const FAILOVER: &str = "A failover replaces a leader that has gone silent. Requests fail until the election is over.";
-const PATIENCE: &str = "A follower that suspects a healthy leader starts an election, and requests fail during it.";
+const FALSE_SUSPICION: &str =
+    "A follower that suspects a healthy leader starts an election, and requests fail during it.";
 const ANY_ELECTION: &str = "Without a majority, any servers that can reach each other may elect a leader.";
 const CONTROLLER: &str = "Kafka’s controller elects any in-sync replica, so a failover needs no majority.";
 const FEWER_FOLLOWERS: &str = "A write succeeds only if the followers that it waits for can be reached.";
@@ -367,13 +368,13 @@ fn failovers(config: &LeaderConfig) -> Vec<Remedy> {
     }
 
     let longer = Tick(4 * timeout.max(shortest).0);
-    let slower = Remedy::new("timeout", longer.compact(), "A longer failover timeout", PATIENCE)
+    let slower = Remedy::new("timeout", longer.compact(), "A longer failover timeout", FALSE_SUSPICION)
         .meaning(format!("Suspect the leader after {}\u{a0}ms", ms(longer)))
         .costing("a leader that has failed is replaced later");
     let minority = Remedy::new("majority", "off", "Elections without a majority", ANY_ELECTION)
         .meaning("The servers that are left elect a leader")
         .costing("a partition can cause a split brain");
-    let never = Remedy::new("failover", "off", "No failover", PATIENCE)
+    let never = Remedy::new("failover", "off", "No failover", FALSE_SUSPICION)
         .meaning("The leader is never replaced")
         .costing("nobody can write while the leader is down");
     vec![faster, slower, minority, never.last_resort()]

@@ -12,22 +12,29 @@ struct Helpful<'a> {
     outcome: &'a Outcome,
 }
 
+/// What speaks against a change. Less is better.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Flaws {
+    leaves_failures: bool,
+    /// How weak the verdict is, from zero.
+    weakness: u8,
+}
+
 impl Helpful<'_> {
-    /// Returns whether other requests still fail, and how weak the verdict is. Less is better in both.
-    fn flaws(&self) -> (bool, u8) {
+    fn flaws(&self) -> Flaws {
         let weakness = match self.outcome.verdict {
             verdict if verdict.prevents() => 0,
             Verdict::Worse => 1,
             _ => 2,
         };
-        (!self.outcome.remaining.is_empty(), weakness)
+        Flaws { leaves_failures: !self.outcome.remaining.is_empty(), weakness }
     }
 
     /// Returns whether `other` leaves no reason to offer this change.
     fn is_outdone_by(&self, other: &Helpful) -> bool {
         let (own, others) = (self.flaws(), other.flaws());
-        let leaves_more_failures = others.0 && !own.0;
-        if leaves_more_failures || others.1 > own.1 {
+        let leaves_more_failures = others.leaves_failures && !own.leaves_failures;
+        if leaves_more_failures || others.weakness > own.weakness {
             return false;
         }
 
@@ -55,7 +62,7 @@ pub fn against_failure(changes: &[Change], outcomes: &[Outcome]) -> Vec<usize> {
     let best = offers.iter().min_by_key(|offer| offer.flaws()).map(|offer| offer.index);
     while offers.len() > SETTINGS_MAX {
         let others = offers.iter().filter(|offer| Some(offer.index) != best);
-        let weakest = others.max_by_key(|offer| offer.flaws().1).map(|offer| offer.index);
+        let weakest = others.max_by_key(|offer| offer.flaws().weakness).map(|offer| offer.index);
         offers.retain(|offer| Some(offer.index) != weakest);
     }
     offers.iter().map(|offer| offer.index).collect()

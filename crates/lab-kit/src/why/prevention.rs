@@ -1,5 +1,6 @@
 //! "What would have prevented it?": the student picks a change, watches it, and reads its rule and its price.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_model::analysis::explain::{Findings, Trial, Variation};
@@ -66,7 +67,7 @@ fn watched(reruns: &Reruns, index: usize, findings: &Findings) -> Watched {
     let timing = outcome.verdict.timing();
     let unchanged = reruns.runs.run(Trial::new(Variation::Unchanged, timing));
     let before = unchanged.map(|run| marks_of_client(&run.facts, reruns.client)).unwrap_or_default();
-    let (from, until) = reruns.replay(index, outcome);
+    let Range { start: from, end: until } = reruns.replay(index, outcome);
     Watched {
         index,
         query: reruns.runs.query(Trial::new(Variation::Candidate(index), timing), Some(from)),

@@ -1,5 +1,7 @@
 //! The reruns of an inquiry: a few settings that might prevent the anomaly, and the removal of the faults that came before it.
 
+use std::cell::OnceCell;
+use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_model::analysis::explain::{
@@ -50,6 +52,8 @@ pub struct Reruns {
     since: Tick,
     /// Whether the anomaly is between two writes, either of which may be hit.
     is_between_writes: bool,
+    /// The result of [`Self::removal_that_leaves_a_refusal`], which every render asks for, and which takes reruns.
+    refusing_removal: OnceCell<Option<usize>>,
 }
 
 impl Change {
@@ -102,6 +106,7 @@ impl Reruns {
             has_untested_faults: has_older_faults || has_later_faults,
             runs: Rc::new(runs),
             since: since(case),
+            refusing_removal: OnceCell::new(),
             is_between_writes: anomaly.kind == AnomalyKind::TwoLeaders
                 || anomaly.kind == AnomalyKind::LostWrite && case.has_conflict(),
         }
@@ -141,15 +146,16 @@ impl Reruns {
                 run.facts.anomalies().iter().any(|other| other.is_refused && Some(other.op) == run.op)
             })
         };
-        let mut removals = self.changes.iter().enumerate().filter(|(_, change)| change.candidate == Candidate::Removal);
-        removals.find(|(index, _)| leaves_a_refusal(*index)).map(|(_, change)| change)
+        let mut removals = self.settings().count()..self.changes.len();
+        let index = self.refusing_removal.get_or_init(|| removals.find(|index| leaves_a_refusal(*index)));
+        index.map(|index| &self.changes[index])
     }
 
     /// Returns where the replay of a change starts, and when it shows its verdict: at the anomaly if that comes back, at
     /// a worse one, and otherwise at the client's last result.
-    pub fn replay(&self, index: usize, outcome: &Outcome) -> (Tick, Tick) {
+    pub fn replay(&self, index: usize, outcome: &Outcome) -> Range<Tick> {
         let trial = Trial::new(Variation::Candidate(index), outcome.verdict.timing());
-        let Some(run) = self.runs.run(trial) else { return (self.from, self.anomaly.at) };
+        let Some(run) = self.runs.run(trial) else { return self.from..self.anomaly.at };
         let from = run.op.map_or(self.from, |op| self.from.min(run.facts.operation(op).invoked));
 
         let recurrence = self.recurrences(&run, trial).find(|other| other.at >= from);
@@ -159,7 +165,7 @@ impl Reruns {
 
         let own_requests = run.facts.operations().iter().filter(|request| request.client == self.client);
         let last_result = own_requests.filter_map(|request| request.returned).max();
-        (from, shown.or(last_result).filter(|at| *at > from).unwrap_or(run.end))
+        from..shown.or(last_result).filter(|at| *at > from).unwrap_or(run.end)
     }
 
     /// Returns the job that tries every change.

@@ -54,8 +54,8 @@ pub fn Receive() -> Html {
         return failure(&site.location.route, error);
     }
     match &*joined {
-        Some(JoinedCourse { contents, is_outdated }) if site.location.route == Route::Course => {
-            student_course(&site, &progress, &activity, contents, *is_outdated)
+        Some(JoinedCourse { contents, is_superseded }) if site.location.route == Route::Course => {
+            student_course(&site, &progress, &activity, contents, *is_superseded)
         }
         _ => waiting(),
     }
@@ -65,7 +65,7 @@ pub fn Receive() -> Html {
 struct JoinedCourse {
     contents: Contents,
     /// Whether the student follows a later version.
-    is_outdated: bool,
+    is_superseded: bool,
 }
 
 /// Stores a link's decks and joins its course. Then opens its page, by taking them out of the query.
@@ -84,10 +84,10 @@ fn take_in(
     });
 
     if let Some((contents, link)) = &received.course {
-        let is_outdated = is_superseded(&LocalStorage, link);
-        join(progress, contents, link, &query, is_outdated);
+        let is_superseded = is_superseded(&LocalStorage, link);
+        join(progress, contents, link, &query, is_superseded);
         carry_over_stories(contents, activity);
-        joined.set(Some(JoinedCourse { contents: contents.clone(), is_outdated }));
+        joined.set(Some(JoinedCourse { contents: contents.clone(), is_superseded }));
     }
 
     let route = &site.location.route;
@@ -134,13 +134,13 @@ fn carry_over_stories(contents: &Contents, activity: &Activity) {
     }
 }
 
-/// Makes the course the student's, unless it `is_outdated`. A quiz link may limit the topics, and date the exam.
-fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str, is_outdated: bool) {
+/// Makes the course the student's, unless it `is_superseded`. A quiz link may limit the topics, and date the exam.
+fn join(progress: &ProgressHandle, contents: &Contents, link: &str, query: &str, is_superseded: bool) {
     let mut params = QueryParams::parse(query);
     let entry_limit: Option<usize> = params.take_text(attachment::UP_TO).and_then(|text| text.parse().ok());
 
     // Returning to the course's page must not undo the student's later choice of topics.
-    let is_new = !is_outdated && Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
+    let is_new = !is_superseded && Joined::load(&LocalStorage).is_none_or(|joined| joined.link != link);
     if is_new {
         Joined::join(&LocalStorage, link, &progress.selected_topics);
     }

@@ -76,8 +76,9 @@ fn lead(report: &Report) -> String {
     }
     if !report.shows_key() {
         let who = if report.is_timed_out() { "you" } else { "another attempt in this browser" };
-        text +=
-            &format!(" The right answers are shown here in a week, because your teacher may give {who} extra time.");
+        text += &format!(
+            " The right answers are shown here a week after the attempt began, because your teacher may give {who} extra time."
+        );
     } else if report.grades.iter().any(|grade| !grade.is_right && grade.given.is_some()) {
         text += " What you answered wrongly will come up again in the Quiz.";
     }

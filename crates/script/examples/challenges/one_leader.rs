@@ -6,10 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline_model::sim::cluster::Cluster;
-use faultline_model::units::ids::ShortStr;
-use faultline_model::sim::latency::Leg;
-use faultline_model::sim::protocol::{StoredValue, Outbox, Protocol, Request};
+use faultline_model::prelude::*;
 use faultline_script::challenges::Checkable;
 
 use crate::kit::{Copy, found, saved, written};

@@ -4,8 +4,8 @@
 //! URL query ⇄ config ──run──▶ trace ──▶ view model ──▶ SVG and text
 //! ```
 //!
-//! The URL is the state: its query string holds every input that a result depends on. The simulator and maths live in
-//! `faultline-model` and the course text in `content/`. This crate has the pages, the labs and their shared components.
+//! The URL is the state: its query string holds every input that a result depends on. This crate has the shell, the
+//! router, the pages and the prerenderer. The labs are in `labs/`, what they share in `crates/`, and the text in `content/`.
 //! See ARCHITECTURE.md for a code map.
 
 pub mod app;

@@ -28,6 +28,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     env:
+      # The slowest laws otherwise run only a sample of their seeded cases.
+      FAULTLINE_LAW_FACTOR: 1
       # A browser test that passes only on retry is always reported, and fails the nightly run.
       FAULTLINE_FAIL_ON_FLAKY: ${{ github.event_name == 'schedule' && '1' || '' }}
       # The nightly run starts the app afresh for every browser test.

@@ -3,7 +3,7 @@
 //! Release builds split the wasm bundle at the functions marked with [`wasm_split`]. The main module holds the app
 //! shell and the code that all chunks share. Each lab and each group of pages is a chunk of its own, so adding a lab
 //! makes no other page heavier. A chunk exports the function that renders its pages. A lab's chunk holds only its
-//! visualisation and story; the rest is in a second one (see `lab_kit::rest`). `chunks/table.rs` lists the chunks.
+//! visualisation and story; the rest is in a second one (see `faultline_lab_kit::rest`). `chunks/table.rs` lists the chunks.
 //!
 //! Without the `split` feature, the same code is one module and every chunk counts as loaded: natively, in tests, and
 //! under `cargo xtask serve` and `trunk serve`.

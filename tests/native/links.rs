@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use faultline::labs::DESCRIPTORS;
 use faultline_lab_kit::descriptor::LabDescriptor;
+use faultline_lab_tests::sample::n_to_run;
 use faultline_platform::{content, query};
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -143,7 +144,7 @@ fn mutate(query: &str, mutation: &Mutation) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(192))]
+    #![proptest_config(ProptestConfig::with_cases(n_to_run(192)))]
 
     #[test]
     fn a_mutated_link_opens_and_its_config_round_trips(

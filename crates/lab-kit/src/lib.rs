@@ -1,16 +1,16 @@
 //! Building blocks shared by all lab pages. Nothing here depends on a specific lab.
 //!
-//! A module uses only those that come before it here.
+//! Its modules are, from the lowest to the highest:
 //!
 //! - [`settings`], [`goals`]: a lab's tables of settings and of goal measures, without HTML
 //! - [`page_state`]: what the page shows and allows, its reducer, and the views' handle to it
-//! - [`editing`], [`controls`], [`problem_link`]: presses in the picture, form controls, and the way to a problem
+//! - [`editing`], [`controls`], [`problem_link`], [`next_link`]: presses in the picture, form controls, and onward links
 //! - [`layout`], [`rest`]: the page's state apart from its scene, and the code that it loads later
 //! - [`guide`], [`frame`]: the story and the challenges, and the page into which a lab puts its parts
 //! - [`sections`], [`run_pages`]: parts of tabs, and the pages of labs that play a run without the simulator
 //! - [`why`]: the pause at an anomaly, its causes, and the changes that would have prevented it
 //! - [`problem`], [`solve`]: exam problems and their working, and what the solvers of exercises share
-//! - [`clip`], [`descriptor`]: a lab's interfaces to cards and to the app
+//! - [`clip`], [`descriptor`], [`hideable`], [`entry`]: a lab's interfaces to cards and to the app
 //! - [`sim`]: finite scenarios, for the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
 //! - [`live`], [`cluster_page`]: live runs, and the page that shows both kinds

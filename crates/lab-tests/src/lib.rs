@@ -3,8 +3,6 @@
 //! A lab's `tests` module calls [`lab_tests!`] with its config, and [`live_run_tests!`] and [`why_tests!`] if they apply.
 //! The tests press buttons through the reducer, and then render the [`page`] from the resulting URL, as a reload would.
 
-#![cfg(not(target_arch = "wasm32"))]
-
 pub mod challenge_list;
 pub mod content;
 pub mod counterexample;
@@ -28,6 +26,7 @@ pub mod reports;
 pub mod round_trip;
 pub mod run_cache;
 pub mod run_limits;
+pub mod sample;
 pub mod seeds;
 pub mod settings;
 pub mod texts;
@@ -80,11 +79,6 @@ macro_rules! lab_tests {
         #[test]
         fn predictions_hold_for_twenty_seeds() {
             $crate::seeds::check::<$config>();
-        }
-
-        #[test]
-        fn each_answer_shows_its_own_run_and_sentence() {
-            $crate::outcomes::check::<$config>();
         }
 
         #[test]

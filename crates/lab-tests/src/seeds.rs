@@ -7,15 +7,17 @@ use faultline_lab_kit::descriptor::{LabSpec, report};
 use faultline_platform::query::encode_query;
 
 use crate::content::{presets, with_setting};
+use crate::sample::n_at_most;
 
-const SEEDS: RangeInclusive<u32> = 1..=20;
+const N_SEEDS: u32 = 20;
 
 /// Checks a lab's predictions. A lab without a seed leaves nothing to chance.
 pub fn check<C: LabSpec>() {
     let has_seed = C::SETTINGS.iter().any(|row| row.key == "seed");
+    let seeds = || 1..=n_at_most(N_SEEDS);
     let general = presets().filter(|(own, preset)| has_seed && *own == C::LAB && !preset.this_seed_only);
     let problems: Vec<String> =
-        general.filter_map(|(_, preset)| SEEDS.into_iter().find_map(|seed| problem::<C>(preset, seed))).collect();
+        general.filter_map(|(_, preset)| seeds().find_map(|seed| problem::<C>(preset, seed))).collect();
     assert!(problems.is_empty(), "Reword the question, or see `every_seed_shows`:\n{}", problems.join("\n"));
 }
 

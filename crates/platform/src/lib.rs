@@ -1,5 +1,6 @@
-//! The browser platform: everything that connects the app to its host, and knows nothing about labs or cards.
+//! What every page stands on: the browser, URLs, files, numbers and the index of the course.
 //!
+//! - [`content`]: the generated index of the course, and its text bundles
 //! - [`query`], `query_values`, [`permalink`]: the query string, which holds a page's state
 //! - [`route`], [`navigation`], [`embed`]: paths, client-side navigation, and running inside an iframe
 //! - [`attachment`], [`share_request`]: a lecturer's own material in a link, and what a page hands to the Share dialogue
@@ -8,7 +9,7 @@
 //! - `loader`: lazy loading of chunks, text bundles and style sheets
 //! - [`jobs`]: long computations, time-sliced on the main thread or run in Web Workers
 //! - `file_import`: decoding and parsing the files that users open
-//! - `number`: numbers as people type them
+//! - [`number`], [`mod@format`], [`digits`]: numbers as people type and read them
 //! - [`build_info`]: the version and the host's details
 //! - [`local_date`]: calendar days in the user's time zone
 

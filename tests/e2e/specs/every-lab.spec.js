@@ -137,7 +137,7 @@ async function checkStoryByKeyboard(lab) {
   });
 }
 
-/** Checks that "Show me" reaches the first goal that offers it. tests/native/page_tests/goals.rs checks every goal. */
+/** Checks that "Show me" reaches the first goal that offers it. crates/lab-tests/src/goals.rs checks every goal. */
 async function checkChallenges(lab) {
   const { page, challenges } = lab;
   await challenges.open();

@@ -97,7 +97,7 @@ for (const id of LAB_IDS) {
   });
 }
 
-/** Returns the ids of the fields that the table of settings provides. tests/native/page_tests/number_fields.rs checks them. */
+/** Returns the ids of the fields that the table of settings provides. crates/lab-tests/src/number_fields.rs checks them. */
 function fieldsOfSettings(page) {
   const ids = (inputs) => inputs.filter((input) => input.closest(".setting")?.dataset.setting === input.id).map((input) => input.id);
   return page.locator(NUMBER_FIELDS).filter({ visible: true }).evaluateAll(ids);

@@ -1,5 +1,6 @@
 //! Exams, their reports and a class's results, with the problems that the labs set.
 
+mod attempts;
 mod class_results;
 mod question_set;
 mod report;

@@ -20,6 +20,7 @@ use self::case::Case;
 use self::generate::Generator;
 use crate::live::LiveControls;
 use crate::manual;
+use crate::sample::factor;
 
 /// Rendering costs more than most runs, so only this many of a lab's cases have their page read too.
 const N_PAGES: usize = 6;
@@ -37,11 +38,6 @@ pub struct Law {
 /// Returns `Some` if a law's precondition holds, for use with `?`.
 pub fn given(precondition: bool) -> Option<()> {
     precondition.then_some(())
-}
-
-/// Returns how many times the usual number of cases are run.
-pub fn factor() -> usize {
-    std::env::var("FAULTLINE_LAW_FACTOR").map_or(1, |factor| factor.parse().expect("a whole number"))
 }
 
 /// Checks the laws in `n_cases` seeded cases, or in one for each setting if that is more.

@@ -21,6 +21,7 @@ use faultline_platform::query::encode_query;
 
 use crate::laws::faults;
 use crate::laws::generate::Generator;
+use crate::sample::n_to_run;
 
 const N_RUNS: usize = 120;
 /// Each explanation reruns its run about a hundred times.
@@ -172,7 +173,7 @@ pub fn check_changes<C: LabSpec + Explained>() {
 /// Runs settings that a theorem covers under random faults.
 pub fn check_theorem<C: Explained>(settings: &str, n_servers: u8, kind: AnomalyKind) {
     let mut rng = prng::stream(1, "theorems", settings);
-    for seed in 0..300 {
+    for seed in 0..n_to_run(300) {
         let steps = faults::steps(n_servers, 400, true, &mut rng);
         let steps: Vec<&str> = steps.split(';').filter(|step| !step.contains("skew")).collect();
         let query = format!("live=500ms&{settings}&seed={seed}&do={}", steps.join(";"));

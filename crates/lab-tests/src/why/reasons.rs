@@ -17,15 +17,16 @@ use rand::RngExt;
 use super::moments::{Claims, Judgement};
 use super::raw::RawRun;
 use super::requests::{judge_requests, query_with_two_faults};
+use crate::laws::describe;
 use crate::laws::generate::{Generator, pick, set};
-use crate::laws::{describe, factor};
 use crate::links::known_links;
+use crate::sample::n_to_run;
 
-const N_CASES: usize = 300;
+const N_CASES: u32 = 300;
 /// Finding a cause takes about a hundred reruns, so only every so many cases get one.
 const CASES_PER_CAUSE: usize = 2;
 /// The number of runs that may get a second fault. Those in which the first causes no anomaly are skipped.
-const N_CASES_WITH_TWO_FAULTS: usize = 50;
+const N_CASES_WITH_TWO_FAULTS: u32 = 50;
 /// The most anomalies of one run that are explained.
 const ANOMALIES_MAX: usize = 8;
 
@@ -172,7 +173,7 @@ fn seeded_query<C: Explained>(generator: &mut Generator<C>, number: usize) -> St
 pub fn check_seeded<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
     let mut tally = Tally::default();
     let mut generator = Generator::<C>::default();
-    for number in 0..N_CASES * factor() {
+    for number in 0..n_to_run(N_CASES) as usize {
         let query = seeded_query(&mut generator, number);
         tally.record(&query, judge_moments(&query, raw_runs));
         if number.is_multiple_of(CASES_PER_CAUSE) {
@@ -185,7 +186,7 @@ pub fn check_seeded<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
 pub fn check_requests<C: LabSpec + Explained>() {
     let mut tally = Tally::default();
     let mut generator = Generator::<C>::default();
-    for number in 0..N_CASES_WITH_TWO_FAULTS * factor() {
+    for number in 0..n_to_run(N_CASES_WITH_TWO_FAULTS) as usize {
         if let Some(query) = query_with_two_faults(&mut generator, number) {
             tally.record(&query, judge_requests(&generator, &query));
         }

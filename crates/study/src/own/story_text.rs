@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn a_term_is_linked_once_and_typed_links_stay_text() {
-        let terms = ["stale-read", "replica"].map(|id| content::term(id).expect(id));
+        let terms = ["stale-read", "replica"].map(|id| content::terms().iter().find(|term| term.id == id).expect(id));
         let mut text = PlainText::new(&terms);
         assert_eq!(
             text.linked("Replicas replicate. A stale read is a stale read."),

@@ -198,7 +198,7 @@ mod tests {
     #[test]
     fn every_shared_label_is_in_the_glossary() {
         for term in [STALE_READ, LOST_WRITE, TIMEOUT, PARTITION, CRASH] {
-            assert!(faultline_platform::content::term(term.id).is_some(), "{}", term.id);
+            assert!(faultline_platform::content::terms().iter().any(|it| it.id == term.id), "{}", term.id);
         }
     }
 }

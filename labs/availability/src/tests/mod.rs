@@ -6,8 +6,13 @@ mod laws;
 mod page;
 mod reports;
 
-use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::{lab_tests, outcomes};
 
 use crate::AvailabilityConfig;
 
 lab_tests!(AvailabilityConfig);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<AvailabilityConfig>();
+}

@@ -6,8 +6,13 @@ mod page;
 mod reports;
 mod story;
 
-use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::{lab_tests, outcomes};
 
 use crate::CacheConfig;
 
 lab_tests!(CacheConfig);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<CacheConfig>();
+}

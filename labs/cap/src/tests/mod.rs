@@ -10,7 +10,7 @@ mod why;
 use faultline_lab_tests::why::check_marks;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::why::reasons::live_runs;
-use faultline_lab_tests::{lab_tests, live_run_tests, why_tests};
+use faultline_lab_tests::{lab_tests, live_run_tests, outcomes, why_tests};
 use faultline_model::sim::world::run;
 
 use crate::CapConfig;
@@ -18,6 +18,11 @@ use crate::CapConfig;
 lab_tests!(CapConfig);
 live_run_tests!(CapConfig);
 why_tests!(CapConfig, raw_runs);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<CapConfig>();
+}
 
 #[test]
 fn every_anomaly_of_a_live_run_is_marked() {

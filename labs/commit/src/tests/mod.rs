@@ -7,8 +7,13 @@ mod own_story;
 mod page;
 mod reports;
 
-use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::{lab_tests, outcomes};
 
 use crate::CommitConfig;
 
 lab_tests!(CommitConfig);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<CommitConfig>();
+}

@@ -6,8 +6,13 @@ mod laws;
 mod reports;
 mod story;
 
-use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::{lab_tests, outcomes};
 
 use crate::HealingConfig;
 
 lab_tests!(HealingConfig);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<HealingConfig>();
+}

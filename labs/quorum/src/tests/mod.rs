@@ -16,7 +16,7 @@ mod why;
 use faultline_lab_tests::why::check_marks;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::why::reasons::live_runs;
-use faultline_lab_tests::{lab_tests, live_run_tests, why_tests};
+use faultline_lab_tests::{lab_tests, live_run_tests, outcomes, why_tests};
 use faultline_model::sim::world::run;
 
 use crate::QuorumConfig;
@@ -24,6 +24,11 @@ use crate::QuorumConfig;
 lab_tests!(QuorumConfig);
 live_run_tests!(QuorumConfig);
 why_tests!(QuorumConfig, raw_runs);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<QuorumConfig>();
+}
 
 #[test]
 fn every_anomaly_of_a_live_run_is_marked() {

@@ -9,13 +9,18 @@ mod runs;
 mod why;
 
 use faultline_lab_tests::why::raw::RawRun;
-use faultline_lab_tests::{lab_tests, why_tests};
+use faultline_lab_tests::{lab_tests, outcomes, why_tests};
 use faultline_model::partitioning::store::StoreRun;
 
 use crate::StoreConfig;
 
 lab_tests!(StoreConfig);
 why_tests!(StoreConfig, raw_runs);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<StoreConfig>();
+}
 
 fn raw_runs(config: &StoreConfig) -> Vec<RawRun> {
     vec![RawRun::from_store(&StoreRun::new(&config.scenario, config.now()))]

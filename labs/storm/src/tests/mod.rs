@@ -7,8 +7,13 @@ mod presses;
 mod reports;
 mod story;
 
-use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::{lab_tests, outcomes};
 
 use crate::StormConfig;
 
 lab_tests!(StormConfig);
+
+#[test]
+fn each_answer_shows_its_own_run_and_sentence() {
+    outcomes::check::<StormConfig>();
+}

@@ -9,6 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_lab_tests::sample::n_to_run;
 use faultline_platform::local_date::Day;
 use faultline_study::backup;
 use faultline_study::class_results::{Inbox, Marker, Source};
@@ -374,7 +375,7 @@ fn any_event() -> impl Strategy<Value = (Event, [usize; 4])> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 24, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: n_to_run(24), rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
     #[test]
     fn no_answer_or_plan_is_lost_or_moved_during_a_term(events in prop::collection::vec(any_event(), 10..58)) {
         let mut term = Term::new();

@@ -12,7 +12,6 @@ use faultline_platform::content::{self, Card, Evidence, TextBundle, plain};
 use faultline_platform::query::{self, QueryParams};
 use faultline_study::practice::NumericQuestion;
 use faultline_ui::viewport::Viewport;
-use yew::prelude::*;
 
 use crate::markup::Element;
 

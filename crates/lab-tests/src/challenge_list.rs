@@ -2,7 +2,6 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{HostOptions, PageState};
-use faultline_lab_kit::settings::setting::Config;
 
 use crate::page::open;
 

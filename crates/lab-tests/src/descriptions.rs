@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use faultline_lab_kit::descriptor::{LabSpec, StaticViewProps, static_view};
-use faultline_lab_kit::settings::setting::Config;
 use faultline_platform::content;
 use faultline_platform::query::encode_query;
 use faultline_ui::viewport::Viewport;

@@ -6,7 +6,6 @@ use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Move, PageState, scene};
 use faultline_lab_kit::sections::history_link::operations_of;
-use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::units::prng;

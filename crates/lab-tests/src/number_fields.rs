@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::scene;
-use faultline_lab_kit::settings::setting::{Config, Control, Setting};
+use faultline_lab_kit::settings::setting::{Control, Setting};
 use faultline_platform::content;
 use faultline_platform::number::{Quantity, normalise};
 

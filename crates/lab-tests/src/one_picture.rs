@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use faultline_lab_kit::descriptor::{LabSpec, StaticViewProps, static_view};
 use faultline_lab_kit::page_state::Move;
-use faultline_lab_kit::settings::setting::Config;
 use faultline_model::units::ids::Endpoint;
 use faultline_platform::content;
 use faultline_platform::query::encode_query;

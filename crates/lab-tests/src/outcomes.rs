@@ -2,7 +2,6 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{Move, PageState, scene};
-use faultline_lab_kit::settings::setting::Config;
 use faultline_platform::content::{self, strip_terms};
 
 use crate::page::{Page, open, press};

@@ -2,7 +2,6 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{HostOptions, PageState};
-use faultline_lab_kit::settings::setting::Config;
 use faultline_platform::content::{self, OwnStory};
 
 /// Opens a step of a lecturer's copy of the lab's story.

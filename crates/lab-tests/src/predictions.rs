@@ -3,7 +3,6 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, scene};
-use faultline_lab_kit::settings::setting::Config;
 use faultline_platform::content::{self, Exercise};
 
 use crate::content::presets;

@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{Action, Move};
-use faultline_lab_kit::settings::setting::{Config, Control, Prominence, Setting};
+use faultline_lab_kit::settings::setting::{Control, Prominence, Setting};
 use faultline_platform::query;
 
 use crate::page::{Page, offered_values, open, press, set};

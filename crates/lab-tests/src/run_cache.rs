@@ -4,11 +4,9 @@ use faultline_lab_kit::live::run_cache::*;
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::sim::live_params::phases;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer};
 use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, NEVER};
-use yew::prelude::*;
 
 /// Serialises what is visible before a time: client results, delivered messages and stored values.
 fn visible_state(model: &LiveViewModel, before: Tick) -> String {

@@ -9,7 +9,6 @@ mod requests;
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::live::LiveLab;
-use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Explained, Question, Subject, explain_query, inquire};
 use faultline_model::analysis::checks::{WriteOrder, monotonic_reads, stale_read};

@@ -27,6 +27,8 @@ const N_CASES: u32 = 300;
 const CASES_PER_CAUSE: usize = 2;
 /// The number of runs that may get a second fault. Those in which the first causes no anomaly are skipped.
 const N_CASES_WITH_TWO_FAULTS: u32 = 50;
+/// The fewest statements that a test must find a case for.
+const STATEMENTS_MIN: usize = 3;
 /// The most anomalies of one run that are explained.
 const ANOMALIES_MAX: usize = 8;
 
@@ -45,7 +47,7 @@ impl Tally {
     }
 
     fn assert_all_hold(self, lab: &str) {
-        assert!(self.0.len() >= 3, "only {:?} were tested", self.0.keys());
+        assert!(self.0.len() >= STATEMENTS_MIN, "only {:?} were tested", self.0.keys());
         let broken = self.0.into_iter().filter(|(_, queries)| !queries.is_empty());
         let faults: Vec<String> = broken.map(|(law, queries)| describe(lab, law, Vec::from_iter(queries))).collect();
         assert!(faults.is_empty(), "{}", faults.join("\n"));
@@ -186,8 +188,13 @@ pub fn check_seeded<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
 pub fn check_requests<C: LabSpec + Explained>() {
     let mut tally = Tally::default();
     let mut generator = Generator::<C>::default();
-    for number in 0..n_to_run(N_CASES_WITH_TWO_FAULTS) as usize {
-        if let Some(query) = query_with_two_faults(&mut generator, number) {
+    let n_wanted = n_to_run(N_CASES_WITH_TWO_FAULTS);
+    for number in 0..n_wanted.max(N_CASES_WITH_TWO_FAULTS) {
+        // A sample goes on while its cases have tested too little.
+        if number >= n_wanted && tally.0.len() >= STATEMENTS_MIN {
+            break;
+        }
+        if let Some(query) = query_with_two_faults(&mut generator, number as usize) {
             tally.record(&query, judge_requests(&generator, &query));
         }
     }

@@ -1,7 +1,6 @@
 //! The lab's story, questions and goals, played through the reducer.
 
 use faultline_lab_kit::page_state::Move;
-use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::page::{Page, open, press};
 
 use crate::CapConfig;

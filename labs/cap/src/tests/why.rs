@@ -29,7 +29,7 @@ fn an_addition_to_one_sibling_is_not_blamed_on_timestamps() {
     let steps = "lat=2ms&do=0 add c0 r0 cart=milk;0 add c1 r1 cart=eggs;30 add c2 r2 cart=tea";
     let lost = explain::<CapConfig>(&format!("side=ap&merge=siblings&{steps}"), LostWrite);
     assert_says(&lost, "had read siblings and built on only one");
-    assert_eq!(verdict(&lost, &format!("merge=merge")), Verdict::Guaranteed);
+    assert_eq!(verdict(&lost, "merge=merge"), Verdict::Guaranteed);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! What URLs and presses mean, shown on single examples.
 
 use faultline_lab_kit::page_state::{HostOptions, Mode, Move, PageState, Phase};
-use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::page::{open, press, set};
 use faultline_platform::content;
 

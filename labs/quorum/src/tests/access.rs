@@ -1,7 +1,6 @@
 //! What each mode and each host shows and allows.
 
 use expect_test::expect;
-use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{HostOptions, PageState};
 
 use crate::QuorumConfig;

@@ -1,7 +1,6 @@
 //! What the lab's page shows and says for a query.
 
 use faultline_lab_kit::page_state::Move;
-use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::descriptions::{assert_has, figure, page};
 use faultline_lab_tests::instants::{bubbles_of_step, prediction};
 use faultline_lab_tests::number_fields::check_bare_fraction;

@@ -1,5 +1,6 @@
 //! An exam's report.
 
+use faultline_study::class_results::{Inbox, Marker, Source};
 use faultline_study::exam::report::*;
 use faultline_study::exam::{Attempt, Sitting, Version};
 use faultline_study::progress::{Progress, Rating};
@@ -78,8 +79,10 @@ fn ended(query: &str, spent_ms: u64) -> Attempt {
 
 /// Asserts whether the key is on the page, in the text, and on its way to the Quiz.
 fn check_key(report: &Report, is_shown: bool) {
-    let ways = [report.shows_key(), report.text("").contains("   right: "), !report.reviews(0).is_empty()];
-    assert_eq!(ways, [is_shown; 3], "{}", report.text(""));
+    let text = report.text("");
+    let ways =
+        [report.shows_key(), text.contains("   right: "), text.contains("right)"), !report.reviews(0).is_empty()];
+    assert_eq!(ways, [is_shown; 4], "{text}");
 }
 
 #[test]
@@ -87,6 +90,26 @@ fn only_homework_that_ran_out_of_time_withholds_the_key() {
     check_key(&Report::new(&sitting(&ended(&homework(), LIMIT_MS))), false);
     check_key(&Report::new(&sitting(&ended(&homework(), 9))), true);
     check_key(&Report::new(&sitting(&ended(EXAM, LIMIT_MS))), true);
+}
+
+#[test]
+fn a_report_without_verdicts_is_marked_from_its_answers() {
+    let query = "seed=7&n=6&minutes=5&topics=cap,quorums&title=A&homework=a";
+    let mut attempt = ended(query, LIMIT_MS);
+    let items = question_set(query).items;
+    for item in [&items[1], items.last().unwrap()] {
+        attempt.answer(item, Some(right_response(item)));
+    }
+    let text = Report::new(&sitting(&attempt)).text(&format!("https://example.org/exam/?{query}"));
+    let read = |text: String| Inbox::read(&[Source::from_text("", text)]).results(&mut Marker::new(pose));
+
+    for text in [text.clone(), format!("{text}Best wishes, Ana")] {
+        let (classes, notes) = read(text);
+        assert_eq!((classes[0].submissions[0].n_right, notes), (2, Vec::new()));
+    }
+
+    let (classes, notes) = read(text.replace("2 of 6 right", "6 of 6 right"));
+    assert_eq!((classes[0].submissions[0].n_right, notes.len()), (2, 1), "{text}");
 }
 
 #[test]

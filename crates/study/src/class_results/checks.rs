@@ -40,7 +40,7 @@ pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<S
         let is_right = mark.as_ref().map_or_else(|| is_credible(answer), |mark| mark.is_right);
         // A card that was found without the link may have been corrected since the report.
         let may_be_later_card = !has_whole_link && mark.is_some();
-        if is_right != answer.is_right && !may_be_later_card {
+        if is_right != answer.is_right && !may_be_later_card && !answer.is_withheld {
             corrected.push(answer.label.clone());
         }
         answer.is_right = is_right;
@@ -48,6 +48,7 @@ pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<S
         match mark {
             Some(Mark { is_right: false, right_answer }) => answer.right = right_answer,
             Some(_) => {}
+            None if answer.is_withheld => answer.is_unmarked = !answer.given.is_empty(),
             None if has_whole_link => submission.has_unchecked_marks |= is_right,
             None => answer.is_unmarked = is_right,
         }
@@ -55,7 +56,10 @@ pub fn marked(mut submission: Submission, marker: &mut Marker, notes: &mut Vec<S
 
     let n_claimed = submission.n_right;
     submission.n_right = count_right(&submission);
-    notes.extend(disagreement(&submission, n_claimed, &corrected));
+    let is_score_known = !submission.answers.iter().any(|answer| answer.is_withheld && answer.is_unmarked);
+    if is_score_known {
+        notes.extend(disagreement(&submission, n_claimed, &corrected));
+    }
 
     // Only now, because the report was true to its own version.
     for answer in &mut submission.answers {

@@ -50,7 +50,8 @@ impl Key {
         let mut is_right = self.is_right(given);
 
         // A greeting directly below a report is read as the end of its last answer.
-        if is_last && answer.is_right && answer.right.is_empty() && !self.is_readable(given) {
+        let may_be_right = answer.is_right || answer.is_withheld;
+        if is_last && may_be_right && answer.right.is_empty() && !self.is_readable(given) {
             is_right = given.match_indices(' ').any(|(end, _)| self.is_right(&given[..end]));
         }
         Mark { is_right, right_answer: self.right_answer() }

@@ -80,7 +80,7 @@ pub fn drop_superseded(submissions: &mut Vec<Submission>, notes: &mut Vec<String
     let all = submissions.clone();
     for report in submissions.extract_if(.., |report| all.iter().any(|other| other.supersedes(report))) {
         notes.push(format!(
-            "{} does not count, because another with that name has a later version or extra time. If they are two \
+            "{} is replaced by another with that name, which has a later version or extra time. If they are two \
              students, change one of the names.",
             report.subject()
         ));

@@ -10,7 +10,7 @@ use faultline_platform::query::QueryParams;
 use super::names::find_name_columns;
 use super::submission::{ReportedAnswer, Submission};
 use crate::exam::ExamConfig;
-use crate::exam::report::{ID_PREFIX, NAME_PREFIX, TITLE_PREFIX};
+use crate::exam::report::{ID_PREFIX, NAME_PREFIX, TITLE_PREFIX, WITHHELD};
 use crate::exam::report_escape::{NO_ANSWER, unescape};
 use crate::problem::LETTERS;
 
@@ -169,10 +169,10 @@ fn question(line: &str) -> Option<&str> {
         .then_some(text)
 }
 
-/// Splits a question's line into the question and whether it was answered correctly.
-fn verdict(text: &str) -> Option<(&str, bool)> {
-    let verdicts = [(" (not right)", false), (" (right)", true)];
-    verdicts.iter().find_map(|(verdict, is_right)| Some((text.strip_suffix(verdict)?, *is_right)))
+/// Splits a question's line into the question and its verdict.
+fn verdict(text: &str) -> Option<(&str, &str)> {
+    let (question, verdict) = text.strip_suffix(')')?.rsplit_once(" (")?;
+    ["right", "not right", WITHHELD].contains(&verdict).then_some((question, verdict))
 }
 
 /// Parses the first line of a report.
@@ -186,11 +186,12 @@ fn parse_header(line: &str) -> Option<Submission> {
 
 fn parse_line(report: &mut Submission, line: &str) {
     if let Some(text) = question(line) {
-        if let Some((question, is_right)) = verdict(text) {
+        if let Some((question, verdict)) = verdict(text) {
             report.answers.push(ReportedAnswer {
                 label: line.split('.').next().unwrap_or_default().to_owned(),
                 question: unescape(question),
-                is_right,
+                is_right: verdict == "right",
+                is_withheld: verdict == WITHHELD,
                 ..ReportedAnswer::default()
             });
         }

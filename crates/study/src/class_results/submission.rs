@@ -41,7 +41,9 @@ pub struct ReportedAnswer {
     pub(super) question_id: String,
     pub question: String,
     pub is_right: bool,
-    /// Whether the report calls it right, but its link is too damaged to check that. It then earns no mark.
+    /// Whether the report has no verdict for it, because the student may get extra time.
+    pub(super) is_withheld: bool,
+    /// Whether it may be right, but the report's link is too damaged to check that. It then earns no mark.
     pub is_unmarked: bool,
     /// The student's answer, or empty.
     pub given: String,

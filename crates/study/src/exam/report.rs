@@ -20,6 +20,8 @@ pub const NAME_PREFIX: &str = "Name:";
 pub const TITLE_PREFIX: &str = "Title: ";
 /// Prefix of the line with the id of homework. Its link has the id too, but mail programs cut and rewrite links.
 pub const ID_PREFIX: &str = "Homework id: ";
+/// What stands in place of an answer's verdict while the right answers are withheld.
+pub const WITHHELD: &str = "mark withheld";
 
 /// How long after it was begun homework that ran out of time withholds its right answers.
 pub const WITHHELD_MS: u64 = 7 * DAY_MS as u64;
@@ -174,7 +176,7 @@ impl<'a> Report<'a> {
 
         let shows_key = self.shows_key();
         for (item, grade) in self.items() {
-            text += &item_text(item, grade);
+            text += &item_text(item, grade, shows_key);
             if shows_key {
                 text += &key_text(item, grade);
             }
@@ -184,8 +186,15 @@ impl<'a> Report<'a> {
 }
 
 /// Formats a question and the student's answer for a report.
-fn item_text(item: &Item, grade: &Grade) -> String {
-    let verdict = if grade.is_right { "right" } else { "not right" };
+fn item_text(item: &Item, grade: &Grade, shows_key: bool) -> String {
+    // A student with extra time would know which answers to change.
+    let verdict = if !shows_key {
+        WITHHELD
+    } else if grade.is_right {
+        "right"
+    } else {
+        "not right"
+    };
     let given = grade.given.as_ref().map_or(NO_ANSWER.to_owned(), |answer| one_line(&answer.plain()));
     format!("\n{}. {} ({verdict})\n   answered: {given}\n", item.label, one_line(&item.prompt()))
 }

@@ -83,12 +83,16 @@ fn new_tab_offer(link: String, backup_button: Html) -> Html {
 
 fn backup_reminder(handle: &ProgressHandle, title: &'static str, button_name: &'static str) -> Html {
     let later = handle.clone();
+    let on_postpone = Callback::from(move |_| {
+        later.postpone_backup();
+        browser::focus("h1");
+    });
     let explanation =
         "Your work is stored only in this browser, which may delete it without asking. Save it as a file.";
     let buttons = html! {
         <p class="actions">
             { backup_button(handle, button_name) }
-            { button("Remind me in a week", Callback::from(move |_| later.postpone_backup())) }
+            { button("Remind me in a week", on_postpone) }
         </p>
     };
     notice(title, html! { <><p>{ explanation }</p>{ buttons }</> })

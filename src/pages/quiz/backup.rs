@@ -70,7 +70,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
                 <button type="button" onclick={on_cancel} hidden={!*is_confirming}>{ "Cancel" }</button>
             </div>
             { hint("Deleting all progress also resets “How to study”. It keeps your decks, stories, courses, programs, exams and homework.") }
-            <p class="message" data-announce="">{ &*message }</p>
+            <p class="message backup-message" tabindex="-1" data-announce="">{ &*message }</p>
             { plan_offer(handle, &other_plan, &message) }
         </section>
     }
@@ -109,8 +109,7 @@ fn export_backup(handle: &ProgressHandle) -> String {
     if backup::download(handle).is_err() {
         return "The browser did not let the page save a file.".to_owned();
     }
-    let answers = pluralise(handle.progress.reviews().len(), "answer");
-    format!("{answers} and all your other work saved as {BACKUP_FILE_NAME}.")
+    format!("All your work is saved as {BACKUP_FILE_NAME}.")
 }
 
 /// Returns the handler of the file field, which imports the file and says in `message` how that went.
@@ -142,6 +141,7 @@ fn importer(
                 Err(ImportBlocked::Ambiguous(ambiguity)) => ambiguity.question.to_owned(),
             });
             on_import.emit(());
+            browser::focus_after_render(".backup-message".to_owned(), browser::focus_into_view);
         });
         // Otherwise, choosing the same file again would fire no event.
         field.set_value("");

@@ -41,6 +41,7 @@ pub fn WorkBackupReminder() -> Html {
     let on_postpone = Callback::from(move |_| {
         progress.postpone_backup();
         needs_reminder.set(false);
+        browser::focus("h1");
     });
 
     let body = html! {

@@ -119,6 +119,7 @@ pub fn import_deck(
             }
         };
         set_outcome.set(outcome);
+        browser::focus_after_render(MESSAGE.to_owned(), browser::focus_into_view);
     });
 }
 

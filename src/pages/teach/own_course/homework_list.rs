@@ -120,7 +120,7 @@ fn add_homework(course: &CourseHandle, contents: &Contents, topics: &[&'static T
     contents.draw(&mut homework, others, topics);
 
     course.change(|course| course.handouts.homeworks.push(homework));
-    browser::focus_after_render(".homework-form input".to_owned(), browser::focus);
+    browser::focus_after_render(".homework-form input".to_owned(), browser::focus_into_view);
 }
 
 /// Renders the way back from a deletion, beside the list. The page's own Undo is far above it.

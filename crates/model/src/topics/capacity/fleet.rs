@@ -266,7 +266,7 @@ impl Fleet {
         }
     }
 
-    /// Predicts the result of the outage with the fluid model of [`storm`].
+    /// Predicts the result of the outage with the fluid model of [`crate::topics::retry_storm::formulas`].
     fn predict_outage(&self, is_mitigated: bool) -> OutageResult {
         // Only the ratio of load to capacity matters, and large rates keep its precision.
         const CAPACITY: u32 = 1_000_000_000;

@@ -96,6 +96,7 @@ fn only_homework_that_ran_out_of_time_withholds_the_key() {
 fn a_report_without_verdicts_is_marked_from_its_answers() {
     let query = "seed=7&n=6&minutes=5&topics=cap,quorums&title=A&homework=a";
     let mut attempt = ended(query, LIMIT_MS);
+    attempt.set_name("Ana");
     let items = question_set(query).items;
     for item in [&items[1], items.last().unwrap()] {
         attempt.answer(item, Some(right_response(item)));

@@ -20,7 +20,7 @@ use self::case::Case;
 use self::generate::Generator;
 use crate::live::LiveControls;
 use crate::manual;
-use crate::sample::factor;
+use crate::sample::{factor, n_to_run};
 
 /// Rendering costs more than most runs, so only this many of a lab's cases have their page read too.
 const N_PAGES: usize = 6;
@@ -47,7 +47,15 @@ pub fn check<C: LabSpec>(laws: &[Law], n_cases: usize, live: Option<LiveControls
     let mut untested: BTreeSet<&str> = laws.iter().map(|law| law.statement).collect();
     let mut broken: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut generator = Generator::<C>::default();
-    for number in 0..n_cases.max(C::SETTINGS.len()) * factor {
+
+    let n_cases = n_cases.max(C::SETTINGS.len());
+    let n_wanted = n_to_run(n_cases as u32) as usize;
+    for number in 0..n_wanted.max(n_cases) {
+        // A sample goes on until it has tested every law and varied every setting.
+        if number >= n_wanted && untested.is_empty() && generator.unvaried().next().is_none() {
+            break;
+        }
+
         let query = generator.query(number);
         let mut record = |fault: String| broken.entry(fault).or_default().push(query.clone());
         let run = || {

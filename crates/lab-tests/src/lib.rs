@@ -44,6 +44,9 @@ pub fn root() -> &'static Path {
 #[macro_export]
 macro_rules! lab_tests {
     ($config:ty) => {
+        $crate::lab_tests!($config, $crate::url_keys::KeyNotes::NONE);
+    };
+    ($config:ty, $key_notes:expr) => {
         const LIVE: Option<$crate::live::LiveControls<$config>> = {
             // A lab with a live run has a `Probe::LIVE` of its own.
             #[allow(unused_imports)]
@@ -58,7 +61,7 @@ macro_rules! lab_tests {
 
         #[test]
         fn the_manual_lists_the_url_keys() {
-            $crate::url_keys::check::<$config>();
+            $crate::url_keys::check::<$config>(&$key_notes);
         }
 
         #[test]

@@ -5,30 +5,17 @@ use std::fs;
 use expect_test::expect_file;
 use faultline_lab_kit::settings::setting::{Config, Control, Setting};
 
-/// What the keys without a label set, by lab and key.
-const UNLABELLED: &[(&str, &str, &str)] = &[
-    ("availability", "down", "Crashed components"),
-    ("availability", "show", "Open panel"),
-    ("clocks", "pick", "Selected event"),
-    ("commit", "view", "Point of view"),
-    ("families", "run", "Scorecard case"),
-    ("history", "from", "Origin of the history"),
-    ("placement", "keys", "Imported keys"),
-    ("placement", "load", "Load shown"),
-    ("quorum", "initial", "Value that every replica starts with"),
-    ("quorum", "show", "Open panel"),
-    ("rebalancing", "photo", "Selected photo"),
-    ("store", "test", "Answer to a brief"),
-];
+/// What the manual needs to know about a lab's keys, besides their rows.
+pub struct KeyNotes {
+    /// The keys without a label, each with what it sets.
+    pub unlabelled: &'static [(&'static str, &'static str)],
+    /// The keys whose format is described by hand, because their error messages describe only a part of it.
+    pub described_by_hand: &'static [&'static str],
+}
 
-/// The keys whose format is described by hand, because their error messages describe only a part of it.
-const DESCRIBED_BY_HAND: &[(&str, &[&str])] = &[
-    ("availability", &["d"]),
-    ("multi_leader", &["a", "b"]),
-    ("raft", &["logs"]),
-    ("rebalancing", &["at"]),
-    ("store", &["ring", "tokens", "keys", "join", "down", "cut", "lag", "test"]),
-];
+impl KeyNotes {
+    pub const NONE: KeyNotes = KeyNotes { unlabelled: &[], described_by_hand: &[] };
+}
 
 /// The longest default that is listed, in bytes. Longer ones are whole scenarios.
 const DEFAULT_LEN_MAX: usize = 24;
@@ -71,7 +58,7 @@ fn accepted_values<C: Config>(setting: &Setting<C>) -> Option<String> {
 }
 
 /// Lists a lab's URL keys in Markdown, with those that all labs share in the last item.
-fn key_list<C: Config>() -> String {
+fn key_list<C: Config>(notes: &KeyNotes) -> String {
     let (mut items, mut common) = (Vec::new(), Vec::new());
     for setting in C::SETTINGS {
         let key = setting.key;
@@ -83,11 +70,10 @@ fn key_list<C: Config>() -> String {
             ("seed", _) => common.push(name),
             ("live" | "set" | "at", "") | ("do", "Steps") => common.push(format!("`{key}`")),
             (_, label) => {
-                let unlabelled = UNLABELLED.iter().find(|row| (row.0, row.1) == (C::LAB, key));
-                let label = unlabelled.map_or(label, |row| row.2);
-                assert!(!label.is_empty(), "add `{key}` of {} to UNLABELLED", C::LAB);
-                let is_by_hand =
-                    key == "do" || DESCRIBED_BY_HAND.iter().any(|(lab, keys)| *lab == C::LAB && keys.contains(&key));
+                let unlabelled = notes.unlabelled.iter().find(|(other, _)| *other == key);
+                let label = unlabelled.map_or(label, |(_, meaning)| meaning);
+                assert!(!label.is_empty(), "add `{key}` to the `KeyNotes` that the lab passes to `lab_tests!`");
+                let is_by_hand = key == "do" || notes.described_by_hand.contains(&key);
                 let values = accepted_values(setting).filter(|_| !is_by_hand);
                 items.push(format!("- {name} {label}{}", values.map(|it| format!(": {it}")).unwrap_or_default()));
             }
@@ -100,11 +86,11 @@ fn key_list<C: Config>() -> String {
 }
 
 /// Checks the list below the lab's heading. Any text after the list is written by hand.
-pub fn check<C: Config>() {
+pub fn check<C: Config>(notes: &KeyNotes) {
     let path = crate::root().join("docs/url-keys.md");
     let text = fs::read_to_string(&path).expect("the manual is readable");
     let heading = format!("\n## `{}`\n\n", C::LAB);
-    let list = key_list::<C>();
+    let list = key_list::<C>(notes);
 
     let expected = match text.split_once(&heading) {
         Some((before, rest)) => {

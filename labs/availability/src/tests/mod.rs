@@ -6,11 +6,15 @@ mod laws;
 mod page;
 mod reports;
 
+use faultline_lab_tests::url_keys::KeyNotes;
 use faultline_lab_tests::{lab_tests, outcomes};
 
 use crate::AvailabilityConfig;
 
-lab_tests!(AvailabilityConfig);
+const KEY_NOTES: KeyNotes =
+    KeyNotes { unlabelled: &[("down", "Crashed components"), ("show", "Open panel")], described_by_hand: &["d"] };
+
+lab_tests!(AvailabilityConfig, KEY_NOTES);
 
 #[test]
 fn each_answer_shows_its_own_run_and_sentence() {

@@ -4,7 +4,10 @@ mod exercises;
 mod laws;
 
 use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::url_keys::KeyNotes;
 
 use crate::ClocksConfig;
 
-lab_tests!(ClocksConfig);
+const KEY_NOTES: KeyNotes = KeyNotes { unlabelled: &[("pick", "Selected event")], ..KeyNotes::NONE };
+
+lab_tests!(ClocksConfig, KEY_NOTES);

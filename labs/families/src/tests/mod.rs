@@ -4,11 +4,14 @@ mod laws;
 mod reports;
 mod runs;
 
+use faultline_lab_tests::url_keys::KeyNotes;
 use faultline_lab_tests::{lab_tests, run_limits};
 
 use crate::FamiliesConfig;
 
-lab_tests!(FamiliesConfig);
+const KEY_NOTES: KeyNotes = KeyNotes { unlabelled: &[("run", "Scorecard case")], ..KeyNotes::NONE };
+
+lab_tests!(FamiliesConfig, KEY_NOTES);
 
 #[test]
 fn a_live_run_stops_at_its_limits_of_time_and_steps() {

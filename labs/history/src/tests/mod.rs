@@ -3,7 +3,10 @@
 mod laws;
 
 use faultline_lab_tests::lab_tests;
+use faultline_lab_tests::url_keys::KeyNotes;
 
 use crate::HistoryConfig;
 
-lab_tests!(HistoryConfig);
+const KEY_NOTES: KeyNotes = KeyNotes { unlabelled: &[("from", "Origin of the history")], ..KeyNotes::NONE };
+
+lab_tests!(HistoryConfig, KEY_NOTES);

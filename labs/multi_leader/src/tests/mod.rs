@@ -7,6 +7,7 @@ mod reports;
 mod story;
 mod why;
 
+use faultline_lab_tests::url_keys::KeyNotes;
 use faultline_lab_tests::why::check_marks;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::why::reasons::live_runs;
@@ -15,7 +16,9 @@ use faultline_model::sim::world::run;
 
 use crate::MultiConfig;
 
-lab_tests!(MultiConfig);
+const KEY_NOTES: KeyNotes = KeyNotes { described_by_hand: &["a", "b"], ..KeyNotes::NONE };
+
+lab_tests!(MultiConfig, KEY_NOTES);
 live_run_tests!(MultiConfig);
 why_tests!(MultiConfig, raw_runs);
 

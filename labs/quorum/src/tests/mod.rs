@@ -13,6 +13,7 @@ mod run_limits;
 mod sliders;
 mod why;
 
+use faultline_lab_tests::url_keys::KeyNotes;
 use faultline_lab_tests::why::check_marks;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::why::reasons::live_runs;
@@ -21,7 +22,12 @@ use faultline_model::sim::world::run;
 
 use crate::QuorumConfig;
 
-lab_tests!(QuorumConfig);
+const KEY_NOTES: KeyNotes = KeyNotes {
+    unlabelled: &[("initial", "Value that every replica starts with"), ("show", "Open panel")],
+    ..KeyNotes::NONE
+};
+
+lab_tests!(QuorumConfig, KEY_NOTES);
 live_run_tests!(QuorumConfig);
 why_tests!(QuorumConfig, raw_runs);
 

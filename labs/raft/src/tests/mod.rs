@@ -6,6 +6,7 @@ mod page;
 mod reports;
 mod why;
 
+use faultline_lab_tests::url_keys::KeyNotes;
 use faultline_lab_tests::why::check_marks;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::why::reasons::live_runs;
@@ -14,7 +15,9 @@ use faultline_model::sim::world::run;
 
 use crate::RaftConfig;
 
-lab_tests!(RaftConfig);
+const KEY_NOTES: KeyNotes = KeyNotes { described_by_hand: &["logs"], ..KeyNotes::NONE };
+
+lab_tests!(RaftConfig, KEY_NOTES);
 live_run_tests!(RaftConfig);
 why_tests!(RaftConfig, raw_runs);
 

@@ -8,13 +8,19 @@ mod reports;
 mod runs;
 mod why;
 
+use faultline_lab_tests::url_keys::KeyNotes;
 use faultline_lab_tests::why::raw::RawRun;
 use faultline_lab_tests::{lab_tests, outcomes, why_tests};
 use faultline_model::partitioning::store::StoreRun;
 
 use crate::StoreConfig;
 
-lab_tests!(StoreConfig);
+const KEY_NOTES: KeyNotes = KeyNotes {
+    unlabelled: &[("test", "Answer to a brief")],
+    described_by_hand: &["ring", "tokens", "keys", "join", "down", "cut", "lag", "test"],
+};
+
+lab_tests!(StoreConfig, KEY_NOTES);
 why_tests!(StoreConfig, raw_runs);
 
 #[test]

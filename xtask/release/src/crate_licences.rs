@@ -43,7 +43,8 @@ fn third_party_crates() -> Result<Vec<Package>> {
     let config = config.enabled_features("faultline/split").build().map_err(|error| anyhow!("{error:?}"))?;
     let packages = package_list_with_licenses(config);
     let packages = packages.map_err(|error| anyhow!("cannot list the licences of the Rust crates: {error:?}"))?;
-    Ok(packages.iter().filter(|package| !package.name.starts_with("faultline")).cloned().collect())
+    let is_ours = |package: &&Package| ["faultline", "lab-"].iter().any(|prefix| package.name.starts_with(prefix));
+    Ok(packages.iter().filter(|package| !is_ours(package)).cloned().collect())
 }
 
 /// Formats the notices. A text that several crates share appears once.

@@ -1,7 +1,7 @@
 //! Long jobs that can be offloaded to Web Workers: the task types ([`tasks`], [`placement_job`]), the wire protocol
 //! ([`message`]) and the scheduler ([`pool`]).
 //!
-//! This crate has no browser dependencies. The main thread's side is the app's `platform::jobs::pool`. The worker's
+//! This crate has no browser dependencies. The main thread's side is `faultline_platform::jobs::pool`. The worker's
 //! side is `crates/jobs-worker`, whose tests exercise both.
 
 pub mod message;

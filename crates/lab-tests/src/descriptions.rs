@@ -1,4 +1,4 @@
-//! What a screen reader gets in place of each lab's picture, and the sentences of the core labs' verdicts.
+//! What a screen reader gets in place of a lab's picture.
 
 use std::collections::BTreeSet;
 

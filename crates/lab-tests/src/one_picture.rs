@@ -1,4 +1,4 @@
-//! These labs draw every story step, listed challenge, lesson figure and card in their own picture.
+//! A lab draws every story step, listed challenge, lesson figure and card in its own picture.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! A lecturer's story, whose questions and goals an LMS package scores.
+//! Opens a lab's story as if it were a lecturer's own.
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{HostOptions, PageState};

@@ -1,4 +1,4 @@
-//! What a lab's page says for a query. A test that only reads text belongs here, rather than in a browser.
+//! Checks what a lab's page says for a query. A test that only reads text uses this, rather than a browser.
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_platform::query::encode_query;

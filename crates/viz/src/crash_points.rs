@@ -1,6 +1,6 @@
 //! The crash points of a picture: a crash to drag between them, and the verdict of each.
 //!
-//! A lab that draws them imports `static/css/crash_points.css`, and gets their input from `lab_kit::editing::crash_drag`.
+//! A lab that draws them imports `static/css/crash_points.css`, and gets their input from the lab kit's `crash_drag`.
 
 use faultline_ui::icon;
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! Runs that were once explained falsely, with what their explanations must say.
+//! Checks of what "Why?" says and offers in one run.
 
 use faultline_lab_kit::why::{ChangeReport, Explained, Explanation, explain_query};
 use faultline_model::analysis::explain::AnomalyKind::FailedWrite;

@@ -1,4 +1,4 @@
-//! The sheets of Solve, as far as routes and titles need them. `study::solve::catalogue` has the rest.
+//! The sheets of Solve, as far as routes and titles need them. `faultline_study::solve::catalogue` has the rest.
 
 /// The page on which one kind of exercise is solved.
 #[derive(Debug, PartialEq, Eq)]

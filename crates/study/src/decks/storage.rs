@@ -1,7 +1,7 @@
 //! Persists user decks in localStorage and syncs them between tabs. Each page that uses decks loads them with this
 //! hook.
 //!
-//! All decks are stored as one line-based text under the rules in `study::progress::storage`: unreadable decks are
+//! All decks are stored as one line-based text under the rules in `progress::storage`: unreadable decks are
 //! quarantined, and a text from a newer version is left untouched. Every change re-reads storage first and applies to
 //! the deck as stored at that moment, so one tab does not overwrite another's work.
 

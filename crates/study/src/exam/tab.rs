@@ -1,6 +1,6 @@
 //! One tab's copy of the stored attempts.
 //!
-//! They are stored as one line-based text under the rules in `study::progress::storage`: unreadable lines are
+//! They are stored as one line-based text under the rules in `progress::storage`: unreadable lines are
 //! quarantined, and a text from a newer version is left untouched. Every change reads storage first, so a tab that has
 //! missed another's answers does not overwrite them.
 

@@ -8,7 +8,6 @@ use faultline_lab_tests::laws::{self, Law, given};
 
 use crate::CapConfig;
 
-/// The number of seeded cases, if the lab has fewer settings than that.
 const N_CASES: usize = 100;
 
 const LAWS: &[Law] = &[

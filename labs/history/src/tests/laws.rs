@@ -6,7 +6,6 @@ use faultline_lab_tests::laws::{self, Law};
 
 use crate::HistoryConfig;
 
-/// The number of seeded cases, if the lab has fewer settings than that.
 const N_CASES: usize = 30;
 
 const LAWS: &[Law] = &[Law {

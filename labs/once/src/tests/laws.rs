@@ -5,7 +5,6 @@ use faultline_lab_tests::laws::{self, Law, given};
 
 use crate::OnceConfig;
 
-/// The number of seeded cases, if the lab has fewer settings than that.
 const N_CASES: usize = 30;
 
 const LAWS: &[Law] = &[Law {

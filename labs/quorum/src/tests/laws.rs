@@ -14,7 +14,6 @@ use faultline_model::units::tick::Tick;
 
 use crate::QuorumConfig;
 
-/// The number of seeded cases, if the lab has fewer settings than that.
 const N_CASES: usize = 300;
 
 const LAWS: &[Law] = &[

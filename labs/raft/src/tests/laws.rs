@@ -8,7 +8,6 @@ use faultline_lab_tests::laws::{self, Law, given};
 
 use crate::RaftConfig;
 
-/// The number of seeded cases, if the lab has fewer settings than that.
 const N_CASES: usize = 100;
 
 const RAFT_RULES: &[&str] = &["newest", "first", "log", "vote", "match", "majority", "own"];

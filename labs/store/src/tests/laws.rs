@@ -8,7 +8,6 @@ use faultline_model::units::tick::Tick;
 
 use crate::StoreConfig;
 
-/// The number of seeded cases, if the lab has fewer settings than that.
 const N_CASES: usize = 100;
 
 const LAWS: &[Law] = &[

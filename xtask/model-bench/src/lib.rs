@@ -10,8 +10,8 @@
 use std::cell::RefCell;
 use std::hint::black_box;
 
-use faultline_model::sim::latency::Latency;
 use faultline_model::protocols::leaderless::wars::Samples;
+use faultline_model::sim::latency::Latency;
 
 /// Number of PBS trials sampled and evaluated, as in the quorum lab.
 pub const N_TRIALS: u32 = 100_000;

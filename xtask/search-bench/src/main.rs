@@ -15,8 +15,8 @@ use std::time::Instant;
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::counterexample::{DeepSearch, Scope, Search, SearchSpec};
 use faultline_model::job;
-use faultline_model::units::tick::Tick;
 use faultline_model::sim::world::Setup;
+use faultline_model::units::tick::Tick;
 use stateright::{Checker, Model};
 
 use replication::Replication;

@@ -3,12 +3,12 @@
 
 use std::fmt::{self, Display};
 
-use faultline_model::sim::history::{Outcome, Value};
-use faultline_model::units::ids::{OpId, ShortStr};
-use faultline_model::sim::latency::Leg;
-use faultline_model::units::prng::Fnv1a;
-use faultline_model::sim::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
 use faultline_model::protocols::version::VersionVector;
+use faultline_model::sim::history::{Outcome, Value};
+use faultline_model::sim::latency::Leg;
+use faultline_model::sim::protocol::{Answer, Outbox, Protocol, Request, StoredValue};
+use faultline_model::units::ids::{OpId, ShortStr};
+use faultline_model::units::prng::Fnv1a;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replication;

@@ -2,12 +2,12 @@
 
 use std::hint::black_box;
 
+use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::sim::latency::Latency;
 use faultline_model::sim::network::NetworkSetup;
-use faultline_model::protocols::leaderless::Leaderless;
 use faultline_model::sim::scenario::parse_steps;
-use faultline_model::units::tick::Tick;
 use faultline_model::sim::world::{Setup, run};
+use faultline_model::units::tick::Tick;
 
 /// The lab's default scenario.
 const STEPS: &str = "0 write c0 r0 x=1;30 write c0 r0 x=2;33 read c1 r1 x;60 read c2 r2 x";

@@ -2,8 +2,8 @@
 
 use std::hint::black_box;
 
-use faultline_model::reliability::block_diagram::Diagram;
 use faultline_model::reliability::availability::{CommonCause, evaluate};
+use faultline_model::reliability::block_diagram::Diagram;
 
 const N_EVALUATIONS: usize = 100;
 

@@ -4,8 +4,8 @@
 use std::time::Instant;
 use std::{env, fs};
 
-use faultline_platform::history_file::{self, Choices};
 use faultline_model::analysis::consistency::{FULL_BUDGET, Model, assess};
+use faultline_platform::history_file::{self, Choices};
 
 fn main() {
     for path in env::args().skip(1) {

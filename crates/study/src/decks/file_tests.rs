@@ -20,6 +20,15 @@ fn utf_16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
 }
 
 #[test]
+fn a_backup_is_not_read_as_cards() {
+    let backup = include_str!("../../../../tests/saved/backup-2-with-work.csv");
+    let resaved = format!("\u{feff}{}", backup.replacen("faultline-progress,", "\"faultline-progress\";", 1));
+    for text in [backup, &resaved] {
+        assert!(first_question(text.as_bytes()).starts_with("It is a backup"));
+    }
+}
+
+#[test]
 fn a_deck_imports_the_same_in_every_unicode_encoding() {
     let with_bom = format!("\u{feff}{DECK}");
     for (name, bytes) in [

@@ -76,8 +76,15 @@ pub struct UserDeck {
 /// Parses a deck file. It is TOML if its name or content says so, and otherwise a table or a list of questions.
 ///
 /// # Errors
-/// Fails if the file is ambiguous and the user has to choose an interpretation.
+/// Fails if the file is a backup, or if it is ambiguous and the user has to choose an interpretation.
 pub fn parse(name: &str, text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+    // A spreadsheet may have quoted the first cell.
+    if text.trim_start_matches('"').starts_with(crate::progress::BACKUP_FORMAT) {
+        return Err(ImportBlocked::Invalid(
+            "It is a backup, not a deck. Import it on the Quiz page, under “Settings and backup”.",
+        ));
+    }
+
     let has_toml_extension = name.rsplit_once('.').is_some_and(|(_, extension)| extension.eq_ignore_ascii_case("toml"));
     if has_toml_extension
         || text.lines().any(|line| line.trim_start().starts_with(crate::decks::import::toml::CARDS_HEADER))

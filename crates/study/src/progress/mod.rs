@@ -41,6 +41,7 @@ pub(crate) mod tab_sync;
 pub use plan::Plan;
 pub use provider::{BACKUP_FILE_NAME, ProgressHandle, ProgressProvider, StorageBanner, use_progress};
 pub use review::{AnswerMode, Rating, Review};
+pub(crate) use review_log::FORMAT as BACKUP_FORMAT;
 pub use review_log::{CardCounts, Mastery, Progress, sorted_indices};
 pub use settings::StudySettings;
 pub use storage::StorageStatus;

@@ -15,7 +15,7 @@ use super::settings::StudySettings;
 /// Maximum number of reviews. The oldest are dropped first.
 pub const REVIEWS_MAX: usize = 40_000;
 
-const FORMAT: &str = "faultline-progress";
+pub(crate) const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 2;
 const HEADER_V1: &str = "card,at,correct,misconception";
 /// Maximum text size in bytes. It fits [`REVIEWS_MAX`] reviews with ids of maximum length.

@@ -85,7 +85,9 @@ mod tests {
         for args in [wasm, "--target x86_64-unknown-linux-gnu"] {
             let tree = format!("tree --locked --edges normal --prefix none -p faultline {args}");
             let tree = shell::output(shell::cargo().args(tree.split_whitespace())).expect("cargo tree succeeds");
-            let crates = tree.lines().filter(|line| !line.is_empty() && !line.starts_with("faultline"));
+            // Cargo prints the folder of each of our own crates.
+            let root = xtask::root().display().to_string();
+            let crates = tree.lines().filter(|line| !line.is_empty() && !line.contains(&root));
             assert!(crates.clone().count() > 50, "{tree}");
             for line in crates {
                 let name_and_version = line.split(' ').take(2).collect::<Vec<_>>().join(" ").replace(" v", " ");
@@ -96,6 +98,7 @@ mod tests {
         let is_bsd_text = |section: &str| section.starts_with("fsrs") && section.contains("in binary form");
         assert!(text.split("\n\n--- ").any(is_bsd_text), "fsrs has no licence text");
         assert!(text.contains("Fabrice Bellard"), "QuickJS has no notice");
+        assert!(!text.contains("\nlab-quorum "), "our own crates are no third party's");
         assert!(!text.contains("\nproptest "), "test dependencies are not shipped");
     }
 }

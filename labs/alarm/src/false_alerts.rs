@@ -51,6 +51,13 @@ pub struct FalseAlertsProps {
     pub is_open: bool,
 }
 
+const FALSE_ALERTS_JOB: faultline_platform::jobs::ProgressStrings = faultline_platform::jobs::ProgressStrings {
+    running: "Simulating 100 months …",
+    stopped: "Stopped. The table is incomplete.",
+    stop: "Stop",
+    resume: "Resume",
+};
+
 /// The table of false alerts.
 #[component]
 pub fn FalseAlerts(FalseAlertsProps { settings, is_open }: &FalseAlertsProps) -> Html {
@@ -67,9 +74,12 @@ pub fn FalseAlerts(FalseAlertsProps { settings, is_open }: &FalseAlertsProps) ->
     };
     let rows = job.output.iter().flat_map(|results| LOADS.into_iter().zip(results.iter())).map(table_row).collect();
     let children = vec![
-        hint(strings::FALSE_ALERTS_HINT),
-        jobs::progress_bar(&job.progress, &strings::FALSE_ALERTS_JOB),
-        table(strings::FALSE_ALERTS, &head(&strings::FALSE_ALERTS_HEAD), rows),
+        hint(
+            "The table simulates 100 months at half the error rate that the SLO allows, so every page is a false \
+             alarm. ± is the 95 % confidence interval of the mean.",
+        ),
+        jobs::progress_bar(&job.progress, &FALSE_ALERTS_JOB),
+        table(strings::FALSE_ALERTS, &head(&["Requests per hour", "False alarms per month", "Formula"]), rows),
     ];
     panel("quiet", strings::FALSE_ALERTS, children)
 }

@@ -4,8 +4,11 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::job;
-use faultline_model::topics::alerting::{AlertJob, AlertOutcome, FalsePositiveJob, RULES, Settings, first_after};
+use faultline_model::topics::alerting::{
+    AlertJob, AlertOutcome, AlertRule, FalsePositiveJob, RULES, Settings, first_after,
+};
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::exact_percent;
 use faultline_viz::playback::event_list;
 use faultline_viz::playback::trace_index::TraceIndex;
 
@@ -90,14 +93,27 @@ pub fn trace_index(settings: &Settings, outcome: &AlertOutcome) -> Rc<TraceIndex
     let mut stops: Vec<(Tick, String)> =
         (1..=N_STOPS).map(|nth| (Tick(end.0 / N_STOPS * nth), String::new())).collect();
     for segment in settings.curve.iter().filter(|segment| segment.from <= end) {
-        stops.push((segment.from, strings::error_rate_changed(segment.failing_ppm)));
+        stops.push((segment.from, error_rate_changed(segment.failing_ppm)));
     }
     for (rule, firings) in RULES.iter().zip(&outcome.firing) {
         for [from, until] in firings {
-            stops.push((*from, strings::alert_fired(rule)));
-            stops.extend((*until < end).then(|| (*until, strings::alert_resolved(rule))));
+            stops.push((*from, alert_fired(rule)));
+            stops.extend((*until < end).then(|| (*until, alert_resolved(rule))));
         }
     }
     stops.sort_by_key(|(at, _)| *at);
     event_list::index_from_events(stops, outcome.fingerprint(), end)
+}
+
+fn error_rate_changed(ppm: u32) -> String {
+    format!("the error rate changes to {}", exact_percent(ppm))
+}
+
+fn alert_fired(rule: &AlertRule) -> String {
+    let action = if rule.is_page { "pages Ana" } else { "opens a ticket" };
+    format!("the rule for the last {} {action}", strings::window_name(rule.long))
+}
+
+fn alert_resolved(rule: &AlertRule) -> String {
+    format!("the rule for the last {} stops firing", strings::window_name(rule.long))
 }

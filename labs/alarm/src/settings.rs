@@ -115,30 +115,51 @@ impl SettingValue<AlarmConfig> for Load {
     }
 }
 
+const RULE_LABELS: [&str; 3] = [
+    "Page if 2 % of the error budget burns in 1 hour",
+    "Page if 5 % of the error budget burns in 6 hours",
+    "Open a ticket if 10 % of the error budget burns in 3 days",
+];
+
 impl Config for AlarmConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("errors", strings::ERRORS, &ErrorCurve).advanced("service"),
-        row("load", strings::LOAD, &Load),
+        row("errors", "Incident’s error rate", &ErrorCurve).advanced("service"),
+        row("load", "Requests per hour", &Load),
         row(
             "objective",
-            strings::OBJECTIVE,
+            "SLO: requests that must succeed",
             &ChoiceSetting { lens: lens!(run.allowed_ppm), choices: OBJECTIVES, name: strings::objective },
         ),
-        row("hour", strings::RULES[0], &BoolSetting { lens: lens!(run.has_rule[0]), is_inverted: false }),
-        row("six", strings::RULES[1], &BoolSetting { lens: lens!(run.has_rule[1]), is_inverted: false }),
-        row("ticket", strings::RULES[2], &BoolSetting { lens: lens!(run.has_rule[2]), is_inverted: false }),
-        row("short", strings::SHORT, &BoolSetting { lens: lens!(run.has_short), is_inverted: false }),
-        row("least", strings::MIN_FAILURES, &SliderSetting { lens: MIN_FAILURES, min: 1, max: |_| 10 }),
-        row("run", strings::LENGTH, &ChoiceSetting { lens: lens!(run.end), choices: LENGTHS, name: strings::length })
+        row("hour", RULE_LABELS[0], &BoolSetting { lens: lens!(run.has_rule[0]), is_inverted: false }),
+        row("six", RULE_LABELS[1], &BoolSetting { lens: lens!(run.has_rule[1]), is_inverted: false }),
+        row("ticket", RULE_LABELS[2], &BoolSetting { lens: lens!(run.has_rule[2]), is_inverted: false }),
+        row("short", "Check a short window too", &BoolSetting { lens: lens!(run.has_short), is_inverted: false }),
+        row(
+            "least",
+            "Minimum failed requests for an alert",
+            &SliderSetting { lens: MIN_FAILURES, min: 1, max: |_| 10 },
+        ),
+        row("run", "Length of the run", &ChoiceSetting { lens: lens!(run.end), choices: LENGTHS, name: length_label })
             .advanced("service"),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("service"),
+        row("seed", "Seed", &SeedSetting { lens: lens!(run.seed) }).advanced("service"),
         state_row("at", &DurationSetting { lens: AT, min: Tick::ZERO, max: LONGEST }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
     fingerprint_field!(trace);
+}
+
+fn length_label(length: Tick) -> &'static str {
+    match length.0 / Tick::HOUR.0 {
+        0 => "30 minutes",
+        2 => "2 hours",
+        12 => "12 hours",
+        24 => "1 day",
+        120 => "5 days",
+        _ => "30 days",
+    }
 }
 
 /// Lens for the playhead position.
@@ -152,10 +173,22 @@ const MIN_FAILURES: Lens<AlarmConfig, u8> =
 /// that is long enough to show its effect. It keeps a longer length that differs from the one it had picked.
 struct ErrorCurve;
 
+/// Preset error curves, as (notation, label).
+const CURVES: &[(&str, &str)] = &[
+    ("10m 100%", "100 %"),
+    ("10m 10%", "One in ten"),
+    ("10m 1%", "One in a hundred"),
+    ("10m 0.5%", "One in two hundred"),
+    ("0s 0.05%", "One in two thousand, all the time"),
+    ("10m 100%; 20m 0%", "100 % for ten minutes"),
+    ("10m 0.2%; 20m 0.5%; 30m 1%; 40m 2%; 50m 5%; 1h 10%; 1h10m 20%", "Rising steadily"),
+    ("10m 100%; 10m20s 0%; 20m 100%; 20m20s 0%; 30m 100%; 30m20s 0%", "100 % for 20 seconds, three times"),
+];
+
 impl SettingValue<AlarmConfig> for ErrorCurve {
     fn read(&self, config: &mut AlarmConfig, text: &str) -> Result<(), String> {
         // Without an incident, the longest run fits, so only an example may take it for one that nobody chose.
-        let is_example = strings::CURVES.iter().any(|(example, _)| *example == text);
+        let is_example = CURVES.iter().any(|(example, _)| *example == text);
         let is_chosen = config.run.end != fitting_length(&config.run) || config.run.end == LONGEST && !is_example;
         config.run.curve = parse_curve(text)?;
         let fitting = fitting_length(&config.run);
@@ -168,7 +201,9 @@ impl SettingValue<AlarmConfig> for ErrorCurve {
     }
 
     fn control(&self, _: &AlarmConfig) -> Control {
-        Control::Examples { examples: strings::CURVES, other: strings::OTHER_CURVE, label: strings::CURVE }
+        Control::Examples {
+            examples: CURVES, other: "Custom", label: "Error schedule: “10m 1%” is 1 % from minute 10"
+        }
     }
 }
 
@@ -288,7 +323,7 @@ mod tests {
 
     #[test]
     fn every_example_curve_round_trips() {
-        for (text, name) in strings::CURVES {
+        for (text, name) in CURVES {
             assert_eq!(parse_curve(text).map(|curve| format_curve(&curve)), Ok((*text).to_owned()), "{name}");
         }
     }

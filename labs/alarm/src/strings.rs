@@ -1,9 +1,6 @@
-//! UI strings of the alerting lab: labels, descriptions, verdicts and results.
+//! The words that several files of the alerting lab share.
 
-use faultline_lab_kit::goals::ConditionText;
-use faultline_lab_kit::sections::prometheus_rules::{
-    budget_spent_percent, explain_burn_rate, long_window, threshold_ppm,
-};
+use faultline_lab_kit::sections::prometheus_rules::{explain_burn_rate, long_window, threshold_ppm};
 use faultline_lab_kit::settings::service_inputs::DerivedMetrics;
 use faultline_model::statistics::confidence::Mean;
 use faultline_model::statistics::probability::Probability;
@@ -11,59 +8,15 @@ use faultline_model::topics::alerting::{AlertOutcome, AlertRule, ClosedForm, RUL
 use faultline_model::topics::estimates::failures_allowed;
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::{
-    duration_against, exact_percent, fixed, format_thousands, from_millionths, percent_from_permille, pluralise,
-    short_duration, with_percent_sign,
+    fixed, format_thousands, from_millionths, percent_from_permille, pluralise, short_duration, with_percent_sign,
 };
 use faultline_viz::verdicts::{VerdictLine, VerdictStatus};
 
 use super::run::AlertMetrics;
-use super::windows::{HeldBack, RuleStatus};
 
-pub const ERRORS: &str = "Incident’s error rate";
-pub const CURVE: &str = "Error schedule: “10m 1%” is 1 % from minute 10";
-pub const OTHER_CURVE: &str = "Custom";
-/// Preset error curves, as (notation, label).
-pub const CURVES: &[(&str, &str)] = &[
-    ("10m 100%", "100 %"),
-    ("10m 10%", "One in ten"),
-    ("10m 1%", "One in a hundred"),
-    ("10m 0.5%", "One in two hundred"),
-    ("0s 0.05%", "One in two thousand, all the time"),
-    ("10m 100%; 20m 0%", "100 % for ten minutes"),
-    ("10m 0.2%; 20m 0.5%; 30m 1%; 40m 2%; 50m 5%; 1h 10%; 1h10m 20%", "Rising steadily"),
-    ("10m 100%; 10m20s 0%; 20m 100%; 20m20s 0%; 30m 100%; 30m20s 0%", "100 % for 20 seconds, three times"),
-];
-pub const LOAD: &str = "Requests per hour";
-pub const OBJECTIVE: &str = "SLO: requests that must succeed";
-pub const RULES: [&str; 3] = [
-    "Page if 2 % of the error budget burns in 1 hour",
-    "Page if 5 % of the error budget burns in 6 hours",
-    "Open a ticket if 10 % of the error budget burns in 3 days",
-];
-pub const SHORT: &str = "Check a short window too";
-pub const MIN_FAILURES: &str = "Minimum failed requests for an alert";
-pub const LENGTH: &str = "Length of the run";
-pub const SEED: &str = "Seed";
-
-pub const GUARANTEES: &str = "Guarantees";
 pub const SERVICE: &str = "Service and SLO";
 pub const ALARMS: &str = "Alert rules";
-pub const RESULTS_HEAD: [&str; 2] = ["Measure", "This run"];
 pub const BY_RULE: &str = "Detection time of each rule";
-pub const BY_RULE_HEAD: [&str; 3] = ["Rule", "Fired after", "Formula"];
-pub const BY_RULE_HINT: &str = "Detection time = long window × burn-rate threshold × (1 − SLO) ÷ error rate. \
-    With little traffic, the formula’s column gives the mean wait for enough failed requests, if that is longer.";
-
-// Labels in the visualisation.
-pub const FAILING: &str = "errors";
-pub const BUDGET: &str = "Error budget";
-pub const LEFT: &str = "left";
-pub const ON_CALL: &str = "Ana, on call";
-pub const BEN: &str = "Ben, a user";
-pub const WORKS: &str = "It works";
-/// The labels of the bars below the chart.
-pub const PAGE: &str = "page";
-pub const TICKET: &str = "ticket";
 
 pub fn objective(allowed_ppm: u32) -> &'static str {
     match allowed_ppm {
@@ -72,17 +25,6 @@ pub fn objective(allowed_ppm: u32) -> &'static str {
         1_000 => "99.9 %",
         500 => "99.95 %",
         _ => "99.99 %",
-    }
-}
-
-pub fn length(length: Tick) -> &'static str {
-    match length.0 / Tick::HOUR.0 {
-        0 => "30 minutes",
-        2 => "2 hours",
-        12 => "12 hours",
-        24 => "1 day",
-        120 => "5 days",
-        _ => "30 days",
     }
 }
 
@@ -101,7 +43,11 @@ pub fn window_name(window: Tick) -> &'static str {
 pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
     let rules = ALL.iter().zip(settings.has_rule);
     let Some((rule, _)) = rules.into_iter().find(|(rule, is_enabled)| rule.is_page && *is_enabled) else {
-        return DerivedMetrics { headline: "Nobody is paged.".to_owned(), is_bad: true, detail: NO_RULE.to_owned() };
+        return DerivedMetrics {
+            headline: "Nobody is paged.".to_owned(),
+            is_bad: true,
+            detail: "Enable a paging rule under Settings.".to_owned(),
+        };
     };
     let hours = rule.long.0 / Tick::HOUR.0;
     let tolerated = u64::from(settings.per_hour) * hours * u64::from(threshold_ppm(settings, rule)) / 1_000_000;
@@ -110,51 +56,6 @@ pub fn derived_metrics(settings: &Settings) -> DerivedMetrics {
         n => format!("{} failures in {} trigger a page.", format_thousands(n), long_window(rule.long)),
     };
     DerivedMetrics { headline, is_bad: false, detail: explain_burn_rate(settings, rule) }
-}
-
-/// States a rule in terms of the error budget.
-pub fn rule_condition(rule: &AlertRule) -> String {
-    let action = if rule.is_page { "Page" } else { "Ticket" };
-    format!("{action} if {}\u{a0}% is used in {}", budget_spent_percent(rule), long_window(rule.long))
-}
-
-/// Says how much of the error budget a rule's long window holds, and what the rule does about it.
-pub fn rule_state(rule: &AlertRule, used_permille: u64, is_firing: bool, held_back: Option<HeldBack>) -> String {
-    let used = match used_permille {
-        0..10_000 => percent_from_permille(used_permille, 1),
-        _ => format!("{}\u{a0}%", format_thousands(used_permille / 10)),
-    };
-    match held_back {
-        Some(HeldBack::ByShortWindow) => format!("{used} used; last {} are fine", window_name(rule.short)),
-        Some(HeldBack::ByFewFailures) => format!("{used} used; too few failures"),
-        None if !is_firing => format!("{used} used"),
-        None if rule.is_page => format!("{used} used: paging Ana"),
-        None => format!("{used} used: ticket opened"),
-    }
-}
-
-/// Returns what Ben says about an error rate above zero.
-pub fn share_failing(ppm: u32) -> String {
-    match ppm {
-        1_000_000.. => "It fails".to_owned(),
-        500_001.. => "Most fail".to_owned(),
-        _ => format!("1 in {} fails", format_thousands(((1_000_000 + ppm / 2) / ppm).into())),
-    }
-}
-
-/// Describes the visualisation at time `at` for screen readers.
-pub fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, rules: &[RuleStatus]) -> String {
-    let phone = if is_paged { "Ana is being paged" } else { "Ana is asleep" };
-    let left = budget_left(left_permille);
-    let mut description = format!(
-        "After {}, {} of requests are failing, and {left} of the error budget is left. {phone}.",
-        short_duration(at),
-        exact_percent(failing_ppm)
-    );
-    for RuleStatus { label, .. } in rules.iter().filter(|rule| rule.is_firing) {
-        description += &format!(" {}.", label.join(". "));
-    }
-    description
 }
 
 /// Formats the remaining error budget.
@@ -184,31 +85,11 @@ pub fn page_label(metrics: &AlertMetrics) -> String {
     }
 }
 
-// --- Events
-
-pub fn error_rate_changed(ppm: u32) -> String {
-    format!("the error rate changes to {}", exact_percent(ppm))
-}
-
-/// Labels the line of the highest error rate that the SLO allows.
-pub fn slo_limit(ppm: u32) -> String {
-    format!("SLO limit: {}", exact_percent(ppm))
-}
-
 /// Names a rule by its long window and burn rate.
 fn rule_name(rule: &AlertRule) -> String {
     let decimals = if rule.rate_tenths.is_multiple_of(10) { 0 } else { 1 };
     let rate = fixed(f64::from(rule.rate_tenths) / 10.0, decimals);
     format!("Last {}, burn rate {rate}", window_name(rule.long))
-}
-
-pub fn alert_fired(rule: &AlertRule) -> String {
-    let action = if rule.is_page { "pages Ana" } else { "opens a ticket" };
-    format!("the rule for the last {} {action}", window_name(rule.long))
-}
-
-pub fn alert_resolved(rule: &AlertRule) -> String {
-    format!("the rule for the last {} stops firing", window_name(rule.long))
 }
 
 // --- Verdicts and results
@@ -285,7 +166,7 @@ fn false_alarm_verdict(metrics: &AlertMetrics) -> VerdictLine {
     verdict("There are no false alarms", status, sentence, false_alerts.first().copied())
 }
 
-fn reset_time(metrics: &AlertMetrics) -> String {
+pub fn reset_time(metrics: &AlertMetrics) -> String {
     match metrics.reset_time {
         Some(after) if metrics.is_reset_pending => format!("over {}", short_duration(after)),
         Some(after) => short_duration(after),
@@ -342,15 +223,6 @@ fn rule_row(settings: &Settings, metrics: &AlertMetrics, rule: &AlertRule, firin
 // --- False alerts
 
 pub const FALSE_ALERTS: &str = "False alarms";
-pub const FALSE_ALERTS_HINT: &str = "The table simulates 100 months at half the error rate that the SLO allows, so every page is a false \
-    alarm. ± is the 95 % confidence interval of the mean.";
-pub const FALSE_ALERTS_HEAD: [&str; 3] = ["Requests per hour", "False alarms per month", "Formula"];
-pub const FALSE_ALERTS_JOB: faultline_platform::jobs::ProgressStrings = faultline_platform::jobs::ProgressStrings {
-    running: "Simulating 100 months …",
-    stopped: "Stopped. The table is incomplete.",
-    stop: "Stop",
-    resume: "Resume",
-};
 
 /// Formats the mean number of pages per month. With no pages at all, gives the upper bound 3/n (the rule of three).
 pub fn pages_per_month(months: &[u32]) -> String {
@@ -374,67 +246,7 @@ pub fn pages_closed_form(settings: &Settings) -> Option<String> {
     Some(fixed(failures_allowed(succeeding, f64::from(settings.per_hour) * 720.0), 1))
 }
 
-// --- Prometheus rule export
-
 pub const EXPORT: &str = "Prometheus";
-pub const EXPORT_HINT: &str = "The burn-rate rules that the Site Reliability Workbook recommends, as a Prometheus rule file. Replace \
-    the metric and label names with those of your service. By default, Prometheus evaluates rules once a minute, so an \
-    alert may fire up to a minute later than it does here.";
-pub const EXPORT_TIMEOUT: &str = "Timeout: slower requests count as failures";
-pub const SAVE: &str = "Save the rules";
-pub const ONLY_CHOSEN: &str = "Only the rules enabled in this run";
-const NO_RULE: &str = "Enable a paging rule under Settings.";
-
-// --- Challenge conditions
-
-pub fn goal_detection_time(max: &str, limit: Tick, now: Option<Tick>) -> ConditionText {
-    let now = now.map_or_else(
-        || "no page".to_owned(),
-        |after| format!("after {}", duration_against(after, limit, short_duration)),
-    );
-    ConditionText::now_state(format!("Ana is paged within {max} minutes"), now)
-}
-
-pub fn goal_reset_time(max: &str, limit: Tick, now: &AlertMetrics) -> ConditionText {
-    let now = match now.reset_time {
-        Some(_) if now.is_reset_pending => "still firing".to_owned(),
-        Some(after) => duration_against(after, limit, short_duration),
-        None => reset_time(now),
-    };
-    let wanted = format!("The alert keeps firing for at most {max} minutes after the errors stop");
-    ConditionText::now_state(wanted, now)
-}
-
-pub fn goal_false_alerts(max: &str, now: usize) -> ConditionText {
-    match max {
-        "0" => ConditionText::now("There is no false alarm".to_owned(), now),
-        _ => ConditionText::now(format!("There are at most {max} false alarms"), now),
-    }
-}
-
-pub fn goal_pages(max: &str, now: usize) -> ConditionText {
-    match max {
-        "0" => ConditionText::now("Ana is never paged".to_owned(), pluralise(now, "page")),
-        _ => ConditionText::now(format!("Ana is paged at most {max} times"), now),
-    }
-}
-
-pub fn goal_used(min: &str, now: u64) -> ConditionText {
-    let wanted = format!("The errors spend at least {min} % of the error budget");
-    ConditionText::now(wanted, percent_from_permille(now, 1))
-}
-
-pub fn goal_load(max: &str) -> String {
-    format!("At most {max} requests per hour")
-}
-
-pub fn goal_objective(min: &str) -> String {
-    format!("The SLO is at least {min} %")
-}
-
-pub fn goal_outage(min: &str) -> String {
-    format!("The error rate exceeds the SLO limit for at least {min} minutes")
-}
 
 #[cfg(test)]
 mod tests {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_model::topics::alerting::{AlertOutcome, AlertRule, Settings};
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::exact_percent;
 use faultline_viz::avatar::{Expression, SpeakerSide, ana, avatar, speech_bubble};
 use faultline_viz::playback::Playhead;
 use faultline_viz::playback::reveal::{MARGIN, reveal, x_of};
@@ -29,7 +30,7 @@ fn phone(mood: Expression) -> Html {
                 <path d={PHONE} />
                 <path class="waves" d={if is_ringing { WAVES } else { "" }} />
             </g>
-            { text("start", [120, 82], SMALL, strings::ON_CALL) }
+            { text("start", [120, 82], SMALL, "Ana, on call") }
         </>
     }
 }
@@ -43,7 +44,7 @@ fn people(snapshot: &Snapshot) -> Html {
             { phone(snapshot.mood) }
             { avatar(1, [42, 124], "0.7", mood) }
             { speech_bubble([142, 122], [112, 28], SpeakerSide::Left, mood, 14, [answer.into(), AttrValue::default()]) }
-            { text("start", [90, 154], SMALL, strings::BEN) }
+            { text("start", [90, 154], SMALL, "Ben, a user") }
         </>
     }
 }
@@ -112,13 +113,13 @@ impl AlertRenderer {
         let label_y = y + height * 11 / 20;
         html! {
             <g class={if is_empty { "jar empty" } else { "jar" }}>
-                { text("start", [x, y - 24], 14, strings::BUDGET) }
+                { text("start", [x, y - 24], 14, "Error budget") }
                 { text("start soft", [x, y - 8], SMALL, strings::budget(&self.settings)) }
                 <path class="liquid" d={liquid} />
                 <path class="glass" d={glass} />
                 { rounded_rect("plate", [middle - 38, label_y - 24], [76, 47], 6) }
                 { text("left", [middle, label_y], 26, strings::budget_left(snapshot.left_permille)) }
-                { text("soft", [middle, label_y + 18], 13, strings::LEFT) }
+                { text("soft", [middle, label_y + 18], 13, "left") }
             </g>
         }
     }
@@ -205,12 +206,12 @@ impl AlertRenderer {
             let class = if is_at_right_edge { "end soft" } else { "soft" };
             html! { <key={*x}>{ text(class, [*x, bottom + 39], SMALL, label.clone()) }</> }
         });
-        let slo_limit = strings::slo_limit(self.settings.allowed_ppm);
-        let ticket = if self.curves.tickets.is_empty() { "" } else { strings::TICKET };
+        let slo_limit = slo_limit_label(self.settings.allowed_ppm);
+        let ticket = if self.curves.tickets.is_empty() { "" } else { "ticket" };
 
         html! {
             <g class="over-time">
-                { text("end soft", [left - 8, top - 14], SMALL, strings::FAILING) }
+                { text("end soft", [left - 8, top - 14], SMALL, "errors") }
                 <g>{ self.windows(at, charted) }</g>
                 <path class="errors" d={errors.clone()} />
                 <path class="asked" d={format!("M{left} {allowed_y}H{right}")} />
@@ -218,7 +219,7 @@ impl AlertRenderer {
                 { lines }
                 { text("end soft haloed", [right - 6, allowed_y + 4], SMALL, slo_limit) }
                 { for levels }
-                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], SMALL, strings::PAGE) }
+                { text("end soft", [left - 8, bottom + BAR_OFFSETS[0] + 4], SMALL, "page") }
                 { text("end soft", [left - 8, bottom + BAR_OFFSETS[1] + 4], SMALL, ticket) }
                 { for times }
                 { playhead_line }
@@ -249,4 +250,9 @@ impl AlertRenderer {
             </>
         }
     }
+}
+
+/// Labels the line of the highest error rate that the SLO allows.
+fn slo_limit_label(ppm: u32) -> String {
+    format!("SLO limit: {}", exact_percent(ppm))
 }

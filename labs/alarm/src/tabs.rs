@@ -37,13 +37,15 @@ pub struct AlarmRun {
 /// Props of the lazy-loaded views.
 pub type AlarmTabProps = TimelineTabProps<AlarmRun>;
 
+const GUARANTEES: &str = "Guarantees";
+
 static TABS: TabSet<AlarmTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run.session.config.run)),
         section(Tab::Theory, strings::FALSE_ALERTS, false_alerts_tab),
-        section(Tab::Run, strings::GUARANTEES, |props| {
+        section(Tab::Run, GUARANTEES, |props| {
             let list = verdicts(&strings::verdicts(&props.run.metrics), &props.page.playhead);
-            panel("guarantees", strings::GUARANTEES, vec![list])
+            panel("guarantees", GUARANTEES, vec![list])
         }),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Settings, strings::ALARMS, |props| client_only(|| settings_tab(&props.run.session))),
@@ -81,12 +83,15 @@ fn results_tab(AlarmTabProps { run: AlarmRun { session, outcome, metrics }, .. }
         .map_or_else(placeholder, |(rule, _)| paragraph(prometheus_rules::explain_burn_rate(settings, rule)));
     let by_rule = vec![
         burn_rate,
-        hint(strings::BY_RULE_HINT),
-        table(strings::BY_RULE, &head(&strings::BY_RULE_HEAD), rules.collect()),
+        hint(
+            "Detection time = long window × burn-rate threshold × (1 − SLO) ÷ error rate. With little traffic, the \
+             formula’s column gives the mean wait for enough failed requests, if that is longer.",
+        ),
+        table(strings::BY_RULE, &head(&["Rule", "Fired after", "Formula"]), rules.collect()),
     ];
     html! {
         <div class="panels">
-            { panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), all.collect())]) }
+            { panel("results", RESULTS, vec![table(RESULTS, &head(&["Measure", "This run"]), all.collect())]) }
             { panel("by-rule", strings::BY_RULE, by_rule) }
         </div>
     }
@@ -99,6 +104,10 @@ const TIMEOUTS_MS: [u32; 7] = [100, 250, 500, 1_000, 2_500, 5_000, 10_000];
 struct RuleFileProps {
     settings: Settings,
 }
+
+const EXPORT_HINT: &str = "The burn-rate rules that the Site Reliability Workbook recommends, as a Prometheus rule \
+    file. Replace the metric and label names with those of your service. By default, Prometheus evaluates rules once a \
+    minute, so an alert may fire up to a minute later than it does here.";
 
 /// Shows the Prometheus rule file and lets the user download it. It includes all rules by default: a story step may
 /// enable only one, but a production service needs them all.
@@ -120,11 +129,11 @@ fn RuleFile(RuleFileProps { settings }: &RuleFileProps) -> Html {
         Callback::from(move |_| drop(browser::save_file(prometheus_rules::FILE, prometheus_rules::MIME_TYPE, &rules)))
     };
     let parts = vec![
-        hint(strings::EXPORT_HINT),
+        hint(EXPORT_HINT),
         timeout_menu(timeout),
         only_chosen_checkbox(is_only_chosen, all == *settings),
         description,
-        button(strings::SAVE, on_save),
+        button("Save the rules", on_save),
         html! { <pre tabindex="0" aria-label={prometheus_rules::FILE}>{ rules }</pre> },
     ];
     panel("rules-file", strings::EXPORT, parts)
@@ -135,7 +144,7 @@ fn timeout_menu(timeout: UseStateHandle<Tick>) -> Html {
     let selected = service_inputs::to_ms(*timeout).to_string();
     let on_select =
         Callback::from(move |ms: String| timeout.set(ms.parse().map_or(Tick::SECOND, service_inputs::from_ms)));
-    select(strings::EXPORT_TIMEOUT, timeouts, &selected, on_select)
+    select("Timeout: slower requests count as failures", timeouts, &selected, on_select)
 }
 
 fn only_chosen_checkbox(is_only_chosen: UseStateHandle<bool>, is_hidden: bool) -> Html {
@@ -144,7 +153,7 @@ fn only_chosen_checkbox(is_only_chosen: UseStateHandle<bool>, is_hidden: bool) -
     html! {
         <label class="field check" hidden={is_hidden}>
             <input type="checkbox" {checked} {onchange} />
-            <span>{ strings::ONLY_CHOSEN }</span>
+            <span>{ "Only the rules enabled in this run" }</span>
         </label>
     }
 }

@@ -2,7 +2,7 @@
 
 use faultline_model::topics::alerting::{AlertOutcome, ErrorSegment, RULES, Settings};
 use faultline_model::units::tick::Tick;
-use faultline_platform::format::{exact_percent, pluralise, short_duration};
+use faultline_platform::format::{exact_percent, format_thousands, pluralise, short_duration};
 use faultline_viz::avatar::Expression;
 use faultline_viz::chart::axis::log2;
 use faultline_viz::playback::reveal::x_of;
@@ -86,13 +86,37 @@ pub fn snapshot(settings: &Settings, outcome: &AlertOutcome, at: Tick) -> Snapsh
         (false, _) => (Expression::Calm, ["Zzz …", ""]),
     };
     let answer = match failing_ppm {
-        _ if !is_bad => (Expression::Good, strings::WORKS.to_owned()),
-        NOTICED_PPM.. => (Expression::Bad, strings::share_failing(failing_ppm)),
-        _ => (Expression::Calm, strings::share_failing(failing_ppm)),
+        _ if !is_bad => (Expression::Good, "It works".to_owned()),
+        NOTICED_PPM.. => (Expression::Bad, share_failing(failing_ppm)),
+        _ => (Expression::Calm, share_failing(failing_ppm)),
     };
 
-    let description = strings::describe(at, failing_ppm, left_permille, is_paged, &rules);
+    let description = describe(at, failing_ppm, left_permille, is_paged, &rules);
     Snapshot { description, left_permille, rules, answer, mood, speech }
+}
+
+/// Returns what Ben says about an error rate above zero.
+fn share_failing(ppm: u32) -> String {
+    match ppm {
+        1_000_000.. => "It fails".to_owned(),
+        500_001.. => "Most fail".to_owned(),
+        _ => format!("1 in {} fails", format_thousands(((1_000_000 + ppm / 2) / ppm).into())),
+    }
+}
+
+/// Describes the visualisation at time `at` for screen readers.
+fn describe(at: Tick, failing_ppm: u32, left_permille: u32, is_paged: bool, rules: &[RuleStatus]) -> String {
+    let phone = if is_paged { "Ana is being paged" } else { "Ana is asleep" };
+    let left = strings::budget_left(left_permille);
+    let mut description = format!(
+        "After {}, {} of requests are failing, and {left} of the error budget is left. {phone}.",
+        short_duration(at),
+        exact_percent(failing_ppm)
+    );
+    for RuleStatus { label, .. } in rules.iter().filter(|rule| rule.is_firing) {
+        description += &format!(" {}.", label.join(". "));
+    }
+    description
 }
 
 /// Error rate, in parts per million, from which Ben is unhappy.

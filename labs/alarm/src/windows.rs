@@ -1,8 +1,9 @@
 //! The alert rules' sliding windows at an instant: how much of the error budget each holds, and what the rule does.
 
-use faultline_lab_kit::sections::prometheus_rules::{budget_spent_percent, threshold_ppm};
+use faultline_lab_kit::sections::prometheus_rules::{budget_spent_percent, long_window, threshold_ppm};
 use faultline_model::topics::alerting::{AlertOutcome, AlertRule, RULES, Settings};
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::{format_thousands, percent_from_permille};
 
 use super::run::budget_used_permille;
 use super::strings;
@@ -62,8 +63,29 @@ fn rule_status(settings: &Settings, outcome: &AlertOutcome, nth: usize, at: Tick
         Some(HeldBack::ByFewFailures)
     };
 
-    let label = [strings::rule_condition(rule), strings::rule_state(rule, used_permille, is_firing, held_back)];
+    let label = [rule_condition(rule), rule_state(rule, used_permille, is_firing, held_back)];
     RuleStatus { rule, is_firing, fill_permille: used_permille * 100 / budget_spent_percent(rule), label }
+}
+
+/// States a rule in terms of the error budget.
+fn rule_condition(rule: &AlertRule) -> String {
+    let action = if rule.is_page { "Page" } else { "Ticket" };
+    format!("{action} if {}\u{a0}% is used in {}", budget_spent_percent(rule), long_window(rule.long))
+}
+
+/// Says how much of the error budget a rule's long window holds, and what the rule does about it.
+fn rule_state(rule: &AlertRule, used_permille: u64, is_firing: bool, held_back: Option<HeldBack>) -> String {
+    let used = match used_permille {
+        0..10_000 => percent_from_permille(used_permille, 1),
+        _ => format!("{}\u{a0}%", format_thousands(used_permille / 10)),
+    };
+    match held_back {
+        Some(HeldBack::ByShortWindow) => format!("{used} used; last {} are fine", strings::window_name(rule.short)),
+        Some(HeldBack::ByFewFailures) => format!("{used} used; too few failures"),
+        None if !is_firing => format!("{used} used"),
+        None if rule.is_page => format!("{used} used: paging Ana"),
+        None => format!("{used} used: ticket opened"),
+    }
 }
 
 #[cfg(test)]

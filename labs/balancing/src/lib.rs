@@ -3,7 +3,7 @@
 //! limiting.
 //!
 //! `settings` maps the configuration to the query string. `run` simulates all policies as one job, `strings` holds the
-//! UI strings and `challenge` checks goals. `view_model` explains the balancer's latest decision, and `presses` crash
+//! shared words and `challenge` checks goals. `view_model` explains the balancer's latest decision, and `presses` crash
 //! servers. The rest is Yew: `svg`, `outages` and `view` show one policy, and the lazy-loaded `tabs` compare them all and include the rate limiters.
 
 mod caption;

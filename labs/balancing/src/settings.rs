@@ -212,26 +212,35 @@ impl SettingValue<BalancingConfig> for FaultSetting {
     }
 
     fn control(&self, config: &BalancingConfig) -> Control {
-        Control::Choice(FAULTS.iter().map(|(word, fault)| (*word, strings::fault(*fault, config.workers))).collect())
+        Control::Choice(FAULTS.iter().map(|(word, fault)| (*word, fault_label(*fault, config.workers))).collect())
+    }
+}
+
+fn fault_label(fault: ServerFault, n_workers: u16) -> &'static str {
+    match fault {
+        ServerFault::Healthy => "Healthy",
+        ServerFault::Slow if n_workers > 1 => "One slot 3× slower",
+        ServerFault::Slow => "Three times slower",
+        ServerFault::Fails => "Fails every request instantly",
     }
 }
 
 impl Config for BalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(policy), choices: RULES, name: strings::policy })
+        row("rule", "Algorithm", &ChoiceSetting { lens: lens!(policy), choices: RULES, name: strings::policy })
             .advanced_choices(&["quickest"]),
         row(
             "n",
-            strings::SERVERS,
+            "Servers",
             &IntegerSetting { lens: lens!(n), min: SERVERS_RANGE[0], max: SERVERS_RANGE[1], stops: SERVERS },
         ),
-        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 10, max: 98, stops: BUSY }),
+        row("busy", "Utilisation (%)", &IntegerSetting { lens: BUSY_LENS, min: 10, max: 98, stops: BUSY }),
         queue_settings::load(),
         queue_settings::service_time(),
         row(
             "timeout",
-            strings::TIMEOUT,
+            "Mark requests older than",
             &DurationSetting {
                 lens: lens!(timeout),
                 min: from_ms(TIMEOUT_RANGE_MS[0]),
@@ -240,26 +249,34 @@ impl Config for BalancingConfig {
         ),
         row(
             "news",
-            strings::STALENESS,
+            "Maximum age of load data",
             &DurationSetting { lens: lens!(staleness), min: Tick::ZERO, max: Tick::from_secs(10) },
         ),
-        row("trouble", strings::FAULT, &FaultSetting),
+        row("trouble", "Server 1", &FaultSetting),
         row(
             "check",
-            strings::CHECK,
+            "Health checks",
             &ChoiceSetting { lens: lens!(check_interval), choices: CHECKS, name: strings::check },
         ),
-        row("workers", strings::WORKERS, &IntegerSetting { lens: lens!(workers), min: 1, max: 20, stops: WORKERS }),
+        row(
+            "workers",
+            "Concurrent requests per server",
+            &IntegerSetting { lens: lens!(workers), min: 1, max: 20, stops: WORKERS },
+        ),
         queue_settings::distribution(),
-        row("limit", strings::LIMIT, &IntegerSetting { lens: lens!(limit), min: 10, max: 1_000, stops: &[] }),
+        row(
+            "limit",
+            "Limit: requests per client per minute",
+            &IntegerSetting { lens: lens!(limit), min: 10, max: 1_000, stops: &[] },
+        ),
         row(
             "requests",
-            strings::REQUESTS,
+            "Requests to simulate per algorithm",
             &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 500_000, stops: REQUESTS },
         )
         .link_only("more"),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
-        row(FAULTS_KEY, strings::PRESSES, &Self::PRESS_LIST),
+        row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("more"),
+        row(FAULTS_KEY, "Crashes and restarts", &Self::PRESS_LIST),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 

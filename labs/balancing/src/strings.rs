@@ -1,54 +1,19 @@
-//! UI strings of the load-balancing lab.
+//! The words that several files of the load-balancing lab share, and its text report.
 
-use faultline_lab_kit::goals::ConditionText;
 use faultline_model::topics::queueing::rate_limit::{Limiter, MINUTE_MS, admitted, most_within};
 use faultline_model::topics::queueing::{BalancingPolicy, ServiceTimeDist};
 use faultline_model::units::tick::Tick;
-use faultline_platform::format::{
-    self, duration_against, exact_duration, fixed, format_thousands, percent_number_against,
-};
-use faultline_viz::verdicts::{VerdictLine, VerdictStatus};
+use faultline_platform::format::{self, fixed, format_thousands};
 
 use super::run::{BalancingRun, PolicyResult};
 use super::settings::{BalancingConfig, RULES, ServerFault};
 
 /// The second line of Ana's speech bubble, below a mean response time.
 pub const ON_AVERAGE: &str = "on average";
-pub const VISUALISATION: &str = "The load balancer and its servers";
-pub const BALANCER: &str = "Load balancer";
-pub const NEXT_REQUEST: &str = "Next request";
 pub const BESIDE: &str = "Story and controls";
-pub const RULE: &str = "Algorithm";
-pub const SERVERS: &str = "Servers";
-pub const TIMEOUT: &str = "Mark requests older than";
-pub const BUSY: &str = "Utilisation (%)";
-pub const STALENESS: &str = "Maximum age of load data";
-pub const FAULT: &str = "Server 1";
-pub const CHECK: &str = "Health checks";
-pub const PRESSES: &str = "Crashes and restarts";
-pub const WORKERS: &str = "Concurrent requests per server";
-pub const LIMIT: &str = "Limit: requests per client per minute";
-pub const REQUESTS: &str = "Requests to simulate per algorithm";
-pub const SEED: &str = "Seed";
 pub const SETTINGS: &str = "Servers and workload";
-pub const ASKING: &str = "The requests stay hidden until you have made your prediction.";
-
-pub const RUNNING: &str = "Simulating the requests …";
-pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
-pub const STOP: &str = "Stop";
-pub const RESUME: &str = "Continue";
-
 pub const COMPARED: &str = "All algorithms on the same requests";
-pub const COMPARED_HINT: &str = "Times count only successful requests, and are unbounded if a server gets more \
-    than it can handle. Sticky sessions can cause that by giving one server too many clients. \
-    ± gives the 95 % confidence interval. Near full load, queues change so slowly that \
-    a run can miss the formula by more than that: simulate more requests under Settings. The formula for two choices is \
-    exact only in the limit of many servers.";
-
 pub const LIMITS: &str = "Rate limiting";
-pub const LIMITS_COLUMNS: [&str; 3] = ["Algorithm", "Most in any second", "Most in any 60 seconds"];
-pub const LIMITS_HINT: &str =
-    "One client sends as fast as it can, starting just before a minute ends. GCRA behaves like a token bucket.";
 
 pub fn policy(policy: BalancingPolicy) -> &'static str {
     match policy {
@@ -59,15 +24,6 @@ pub fn policy(policy: BalancingPolicy) -> &'static str {
         BalancingPolicy::TwoChoices => "Power of two choices",
         BalancingPolicy::LeastConnections => "Least connections",
         BalancingPolicy::LeastResponseTime => "Least response time",
-    }
-}
-
-pub fn fault(fault: ServerFault, n_workers: u16) -> &'static str {
-    match fault {
-        ServerFault::Healthy => "Healthy",
-        ServerFault::Slow if n_workers > 1 => "One slot 3× slower",
-        ServerFault::Slow => "Three times slower",
-        ServerFault::Fails => "Fails every request instantly",
     }
 }
 
@@ -96,13 +52,9 @@ pub fn ana(result: &PolicyResult) -> (String, String) {
     (format::response_time(result.mean.value), detail)
 }
 
-/// Returns the two lines of Ana's speech bubble in a run with crashes, whose state changes as it plays.
-pub fn ana_so_far(n_failed: usize) -> (String, String) {
-    (if n_failed == 0 { "No errors".to_owned() } else { format!("{n_failed} failed") }, "so far".to_owned())
-}
-
-const SHORT_OF_SERVERS: &str = "The remaining servers cannot keep up, so in the long run queues grow without bound.";
-const OVERLOADED: &str = "One server gets more than it can handle, so its queue grows without bound.";
+pub const SHORT_OF_SERVERS: &str =
+    "The remaining servers cannot keep up, so in the long run queues grow without bound.";
+pub const OVERLOADED: &str = "One server gets more than it can handle, so its queue grows without bound.";
 
 /// Summarises a policy's result in a sentence.
 pub fn outcome(result: &PolicyResult) -> String {
@@ -143,19 +95,8 @@ fn failure_clause(result: &PolicyResult) -> String {
     format!("{} of the requests {}", failures(result), if result.n_failed == 1 { "fails" } else { "fail" })
 }
 
-/// Returns the columns of the comparison table. `is_failing` is whether server 1 fails every request.
-pub fn compared_columns(is_failing: bool) -> [&'static str; 5] {
-    let first_server = if is_failing { "Failed (sent to server 1)" } else { "Sent to server 1" };
-    ["Algorithm", "Mean response time", "p99", "Mean by formula", first_server]
-}
-
-/// Returns the cells of a policy's row in the comparison table.
-pub fn cells(result: &PolicyResult) -> [String; 4] {
-    cells_with(result, ["all requests fail", "unbounded"])
-}
-
-/// Like [`cells`], with the given words for a run without successes and for an unstable one.
-fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [String; 4] {
+/// Returns a policy's row of the comparison, with the given words for a run without successes and for an unstable one.
+pub fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [String; 4] {
     let formula = result.closed_form_mean().map_or_else(|| "–".to_owned(), |us| format::rounded_ms(us, 0));
     let first_server = format::percent(result.first_server_share(), 1);
     if !result.is_stable() {
@@ -169,41 +110,6 @@ fn cells_with(result: &PolicyResult, [no_successes, unstable]: [&str; 2]) -> [St
     let p99 = format::rounded_ms(result.p99().0 as f64, 0);
     [format!("{mean} ± {half} ms"), p99, formula, first_server]
 }
-
-// --- Guarantees
-
-const STABLE: &str = "Every queue is stable";
-const NO_ERRORS: &str = "No server returns errors";
-const BEATS_RANDOM: &str = "The algorithm beats random assignment";
-
-/// Returns a verdict for each guarantee of a policy.
-pub fn verdicts(run: &BalancingRun, result: &PolicyResult) -> Vec<VerdictLine> {
-    let stability = if result.is_stable() {
-        "No server gets more requests than it can handle."
-    } else if result.lacks_servers() {
-        SHORT_OF_SERVERS
-    } else {
-        OVERLOADED
-    };
-    let failed = result.failed_share();
-    let errors = format!("{} % of the requests fail.", percent_number_against(failed, 0.0, 1));
-    let mut lines =
-        vec![verdict(STABLE, result.is_stable(), stability.to_owned()), verdict(NO_ERRORS, failed == 0.0, errors)];
-
-    if result.setup.policy != BalancingPolicy::Random {
-        let random = run.result(BalancingPolicy::Random);
-        let sentence = format!("With random assignment: {}", outcome(random));
-        lines.push(verdict(BEATS_RANDOM, result.is_better_than(random), sentence));
-    }
-    lines
-}
-
-fn verdict(name: &str, holds: bool, sentence: String) -> VerdictLine {
-    let status = if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
-    VerdictLine { name: name.to_owned(), status, sentence, show_at: None }
-}
-
-// --- Rate limiters
 
 /// The rate limiters with their labels.
 pub const LIMITERS: [(&str, Limiter); 5] = [
@@ -333,36 +239,4 @@ fn report_outcome(result: &PolicyResult) -> [String; 2] {
         format!("1 request in 100 takes more than {}.", format::response_time(result.p99().0 as f64))
     };
     [headline, detail]
-}
-
-// --- Challenge conditions
-
-pub fn goal_busy(percent: u16) -> String {
-    format!("Utilisation is at least {percent} %")
-}
-
-pub fn goal_staleness(staleness: Tick) -> String {
-    format!("The maximum age of the load data is {staleness} or more")
-}
-
-pub fn goal_fault(fault: ServerFault) -> String {
-    match fault {
-        ServerFault::Slow => "Server 1 is slow".to_owned(),
-        _ => "Server 1 fails every request".to_owned(),
-    }
-}
-
-pub fn goal_mean(limit: Tick, result: &PolicyResult) -> ConditionText {
-    let now = if result.is_stable() && result.has_successes() {
-        duration_against(Tick(result.mean.value.ceil() as u64), limit, |mean| format::response_time(mean.0 as f64))
-    } else {
-        ana(result).0.to_ascii_lowercase()
-    };
-    ConditionText::now(format!("The mean response time is at most {}", exact_duration(limit)), now)
-}
-
-pub fn goal_failed(limit: u16, result: &PolicyResult) -> ConditionText {
-    let goal =
-        if limit == 0 { "No request fails".to_owned() } else { format!("At most {limit} % of the requests fail") };
-    ConditionText::now(goal, format!("{} %", percent_number_against(result.failed_share(), limit.into(), 1)))
 }

@@ -136,7 +136,7 @@ impl Geometry {
             <>
                 <path class="cable" d={links.collect::<String>()} />
                 <g class="server">{ server_box_with_overshoot(centre, [right - left, bottom - top], 2) }</g>
-                { text("", [centre[0], top + 18], 15, strings::BALANCER) }
+                { text("", [centre[0], top + 18], 15, "Load balancer") }
                 { text("end soft", [right - 6, top + 34], SMALL, view.heading) }
                 { stroke("faded", earlier.collect(), Tone::Grey) }
                 { by_key(servers) }
@@ -307,11 +307,16 @@ fn ana_reaction(
     if result.health.has_outages() && !result.setup.is_failing {
         let is_hit = result.in_service(at).into_iter().any(|server| result.health.is_down(server, at));
         let n_failed = (0..result.setup.n_queues).map(|server| result.n_failed_at(server, at)).sum();
-        return (if is_hit { Expression::Bad } else { Expression::Calm }, strings::ana_so_far(n_failed));
+        return (if is_hit { Expression::Bad } else { Expression::Calm }, ana_so_far(n_failed));
     }
 
     let is_good = result.is_stable()
         && result.mean.value <= ACCEPTABLE_MEAN.min(timeout).0 as f64
         && result.failed_share() < TOLERATED_FAILURES;
     (if is_good { Expression::Good } else { Expression::Bad }, strings::ana(result))
+}
+
+/// Returns the two lines of Ana's speech bubble in a run with crashes, whose state changes as it plays.
+fn ana_so_far(n_failed: usize) -> (String, String) {
+    (if n_failed == 0 { "No errors".to_owned() } else { format!("{n_failed} failed") }, "so far".to_owned())
 }

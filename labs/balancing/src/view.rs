@@ -21,10 +21,10 @@ use super::view_model::next_decision;
 use super::{rate_limits, strings};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::RUNNING,
-    stopped: strings::STOPPED,
-    stop: strings::STOP,
-    resume: strings::RESUME,
+    running: "Simulating the requests …",
+    stopped: "Stopped. The picture still shows the previous settings.",
+    stop: "Stop",
+    resume: "Continue",
 };
 
 lazy_rest! { static REST: RenderFn<BalancingTabProps> = balancing_rest(tabs::render_tabs); }
@@ -32,7 +32,7 @@ lazy_rest! { static REST: RenderFn<BalancingTabProps> = balancing_rest(tabs::ren
 /// The lab's root component.
 #[component]
 pub fn BalancingLab() -> Html {
-    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &REST);
+    let page = use_queue_page(["The load balancer and its servers", strings::BESIDE], &REST);
     let config = &page.session.config;
     let BalancingConfig { at, policy, timeout, limit, .. } = *config;
     let job = use_job(config.run_key(), || Some(ComparisonJob::new(config)));
@@ -62,7 +62,7 @@ pub fn BalancingLab() -> Html {
     let caption = if is_about_limits {
         rate_limits::caption(limit, is_asking)
     } else if is_asking {
-        strings::ASKING.to_owned()
+        "The requests stay hidden until you have made your prediction.".to_owned()
     } else {
         caption(run.result(policy))
     };
@@ -75,7 +75,7 @@ pub fn BalancingLab() -> Html {
     page.view(QueuePageSpec {
         run: run.clone(),
         picture,
-        clock: (!is_about_limits).then(|| clip_clock(&clip, Some(StepButton { label: strings::NEXT_REQUEST, next }))),
+        clock: (!is_about_limits).then(|| clip_clock(&clip, Some(StepButton { label: "Next request", next }))),
         playhead: None,
         caption,
         fingerprint: &|| run.fingerprint(),

@@ -33,10 +33,10 @@ use super::tabs::{self, CacheTabProps};
 
 /// UI strings of the progress bar.
 pub const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::WORKING,
-    stopped: strings::STOPPED,
-    stop: strings::STOP,
-    resume: strings::RESUME,
+    running: "Simulating a million requests …",
+    stopped: "Stopped. The picture still shows the previous settings.",
+    stop: "Stop",
+    resume: "Continue",
 };
 /// Number of requests in the preliminary policy comparison, small enough to keep sliders responsive.
 const N_PREVIEW_REQUESTS: u32 = 60_000;
@@ -82,10 +82,10 @@ pub fn CacheLab() -> Html {
 
     let page = PageSlots {
         class: "cache",
-        aria_labels: [strings::VISUALISATION, strings::BESIDE],
+        aria_labels: ["Users, cache and database", strings::BESIDE],
         progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         playhead: Some(playhead.clone()),
-        play_prompt: strings::play_prompt(config.view),
+        play_prompt: play_prompt(config.view),
         ..PageSlots::default()
     };
     let Some(finished) = output else {
@@ -136,6 +136,24 @@ pub fn CacheLab() -> Html {
     layout.view(&session, page)
 }
 
+/// Returns what Play says in the views to which the story's prompt does not apply.
+fn play_prompt(view: CacheView) -> Option<&'static str> {
+    match view {
+        CacheView::Photos => None,
+        CacheView::ColdStart => Some(
+            "Change the cache size or the traffic. Then try [load shedding](term:load-shedding), or a \
+             remedy under Settings.",
+        ),
+        CacheView::Policies => Some(
+            "Change the cache size and the requests, and see which [eviction](term:eviction) policy gets \
+             the most hits.",
+        ),
+        CacheView::Typed => {
+            Some("Type your own requests, or press “get” to add one. Then play the run, or step through it.")
+        }
+    }
+}
+
 /// Plays `timeline`, and keeps the time at which it pauses in the URL.
 #[hook]
 fn use_playhead(session: &CacheSession, timeline: Rc<dyn Timeline>) -> Playhead {
@@ -172,9 +190,15 @@ fn animated_slots(
 
     let sentence = follow(|moment, options| with_terms(&slots::wording::caption(moment, options)));
     let is_full = config.is_full() && options.presses.are_offered();
-    let limit = is_full.then(|| format!(" {}", strings::run_is_full(config)));
+    let limit = is_full.then(|| format!(" {}", run_is_full(config)));
     let caption = frame::caption_of(html! { <><span>{ sentence }</span>{ for limit }</> });
     (frame::squared(follow(slots::picture)), caption)
+}
+
+/// Says that the picture takes no more presses, and what to do about it.
+fn run_is_full(config: &CacheConfig) -> String {
+    let fix = if config.view == CacheView::Typed { "Delete some requests" } else { "Press Undo or Start again" };
+    format!("This run has reached its limit of {} steps. {fix}.", config.n_operations())
 }
 
 fn slots_options(session: &CacheSession, layout: &LabLayout, playhead: &Playhead) -> slots::Options {
@@ -224,7 +248,7 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Option<Html> {
     Some(html! {
         <div class="working">
             <p class="hint">{ note }</p>
-            <div hidden={is_locked}>{ button(strings::HOLD_TRAFFIC, on_hold) }</div>
+            <div hidden={is_locked}>{ button("Hold the traffic fixed", on_hold) }</div>
         </div>
     })
 }

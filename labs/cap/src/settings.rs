@@ -347,11 +347,11 @@ impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         state_row("live", &LiveValue),
-        row("side", strings::SHOW, &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: strings::show }),
+        row("side", "Systems", &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: show_label }),
         row("nodes", strings::NODES, &NodesValue),
         row(
             "lat",
-            strings::LATENCY,
+            "Latency between servers",
             &TextSetting {
                 lens: lens!(latency),
                 parse: parse_latency,
@@ -359,38 +359,63 @@ impl Config for CapConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LATENCY_HINT),
+        .hint("5ms, 2ms..8ms, exp 5ms, lnkd-ssd, wan"),
         row("story", strings::STORY, &ChoiceSetting { lens: STORY, choices: STORIES, name: strings::story }),
-        row("merge", strings::MERGE, &ChoiceSetting { lens: lens!(merge), choices: MERGES, name: strings::merge }),
         row(
-            "timeout",
-            strings::TIMEOUT,
-            &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
-        )
-        .hint(strings::TIMEOUT_HINT),
+            "merge",
+            "AP: conflicting writes",
+            &ChoiceSetting { lens: lens!(merge), choices: MERGES, name: merge_label },
+        ),
+        row("timeout", "Timeout", &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX })
+            .hint("After this time, CP gives up, and AP treats a silent server as cut off."),
         row(
             "sync",
-            strings::SYNC,
+            "AP: anti-entropy interval",
             &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: DURATION_FIELD },
         )
-        .hint(strings::SYNC_HINT),
+        .hint("A time such as 50ms, or off. Hints are delivered in any case."),
         scenario::seed().advanced("settings"),
         scenario::steps(),
         scenario::at(),
         row(
             "each",
-            strings::EACH,
+            "Ana and Ben each withdraw",
             &IntegerSetting { lens: lens!(each), min: 10, max: 100, stops: &[20, 40, 50, 60, 80, 100] },
         ),
         live_params::changes_setting(),
         row(
             "workload",
-            strings::WORKLOAD,
-            &ChoiceSetting { lens: lens!(workload), choices: WORKLOADS, name: strings::workload },
+            "Workload of a live run",
+            &ChoiceSetting { lens: lens!(workload), choices: WORKLOADS, name: workload_label },
         ),
     ];
 
     fingerprint_field!(scenario.trace);
+}
+
+/// Returns the drop-down label for a choice of systems.
+fn show_label(show: Show) -> &'static str {
+    match show {
+        Show::Both => "CP and AP together",
+        Show::Only(Side::Cp) => "CP: refuses if unsure",
+        Show::Only(Side::Ca) => "“CA”: writes wait for every server",
+        Show::Only(_) => "AP: always answers",
+        Show::Levels => "weak, eventual and strong consistency",
+    }
+}
+
+/// Returns the drop-down label for a conflict resolution strategy.
+fn merge_label(merge: Conflicts) -> &'static str {
+    match merge {
+        Conflicts::LastWriteWins => "last write wins",
+        Conflicts::Siblings => "keep both, as siblings",
+        Conflicts::Merge => "merge them, if they are sets",
+    }
+}
+
+/// Returns the drop-down label for a live workload.
+fn workload_label(workload: Workload) -> &'static str {
+    strings::story(if workload == Workload::Bank { Story::Bank } else { Story::Register })
 }
 
 #[cfg(test)]

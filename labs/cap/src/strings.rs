@@ -1,139 +1,21 @@
-//! UI strings and the text report of the CAP lab.
+//! The words that several files of the CAP lab share, and its text report.
 
 use faultline_lab_kit::sim::strings::{self, answered, duration, median, slowest};
 use faultline_model::analysis::checks::{Finding, Property};
-use faultline_model::protocols::leaderless::Conflicts;
 use faultline_platform::format::pluralise;
 
 use super::run::{AllRuns, CapRun, SideRun};
-use super::settings::{CapConfig, Show, Side, Story, Workload};
+use super::settings::{CapConfig, Side, Story};
 
-pub const EACH: &str = "Ana and Ben each withdraw";
-
-pub const FORK_HINT: &str =
-    "Your action applies to every system at the current time. Later faults are removed, and later requests still run.";
-pub const SHOW: &str = "Systems";
 pub const STORY: &str = "Example";
-pub const WORKLOAD: &str = "Workload of a live run";
-pub const AS_SCENARIO: &str = "Open as a scenario with editable steps";
 pub const NODES: &str = "Servers";
-pub const LIVE_NODES_HINT: &str =
-    "A live run has three servers. Any other number opens a scenario with editable steps.";
-
-pub const WRITE: &str = "Write x";
-pub const READ: &str = "Read x";
-pub const WITHDRAW: &str = "Withdraw 80";
-pub const READ_BALANCE: &str = "Read the balance";
-pub const ADD_TEA: &str = "Add tea";
-pub const ADD_JAM: &str = "Add jam";
-pub const READ_CART: &str = "Read the cart";
-
-pub const DETAILS: &str = "Detailed tables: “CA”, timeouts, latency, consistency models and real systems";
-pub const QUOTES_EXAMPLE: &str = "These tables quote a fixed example, not the picture above: clients send requests before, during and after one partition.";
-pub const QUOTES_PICTURE: &str = "These tables run the requests and faults of the picture above under each system.";
-pub const SHOW_EXAMPLE: &str = "Show the example in the picture";
-
 pub const CA: &str = "Why not “CA”?";
-pub const CA_HINT: &str = "Every write waits for all servers, so any server can answer reads.";
-pub const ASK_FOR_CA: &str = "1. Try a “CA” system";
-pub const PARTITION_CA: &str = "2. Partition its network";
-
 pub const DELAY: &str = "A delay that looks like a partition";
-pub const DELAY_HINT: &str = "Here there is no partition, and no message is lost. But a waiting server cannot tell a late message from a lost one. The timeout decides.";
-pub const TIMEOUT_SLIDER: &str = "Timeout";
-pub const SLOW_DOWN: &str = "Try slow messages without a partition";
-
 pub const PACELC: &str = "Without a partition: PACELC";
-pub const PACELC_HINT: &str = "PACELC (Abadi, 2012): if there is a partition, choose availability or consistency; else, choose latency or consistency. The formula holds if requests for the same key do not overlap.";
-pub const MEDIAN: &str = "Median latency";
-pub const SLOWEST: &str = "Maximum latency";
-pub const EXACT: &str = "By formula";
-
 pub const LEVELS: &str = "Weak, eventual and strong consistency";
-pub const LEVELS_HINT: &str = "The same requests run under three consistency models. Weak: servers that missed a write never catch up. Eventual: they catch up later. Strong: a majority agrees first.";
-pub const RUN_LEVELS: &str = "Compare all three";
-pub const TIMES: &str = "Time";
-pub const LEVEL_COLUMNS: [&str; 6] = ["Model", "Stale reads", "Answered", "Conflicts", "Median latency", "Converged"];
-
 pub const DEFINITIONS: &str = "C, A and P, precisely";
-pub const DEFINITIONS_HINT: &str = "In the theorem: Gilbert and Lynch, 2002.";
-pub const DEFINITION_COLUMNS: [&str; 5] =
-    ["Property", "In plain words", "In the theorem", "CP, in the example", "AP, in the example"];
-pub const DEFINED: [[&str; 3]; 3] = [
-    ["Consistency", "every read gets the latest write", "linearizability: the system behaves like a single copy"],
-    [
-        "Availability",
-        "every request gets a response",
-        "every request received by a replica that does not fail is answered",
-    ],
-    ["Partition tolerance", "the system copes when the network splits", "the network may lose any number of messages"],
-];
-
 pub const SYSTEMS: &str = "CP or AP: what real systems do";
-pub const SYSTEMS_HINT: &str = "The letters belong to a request and its settings, not to a product.";
-pub const SYSTEM_COLUMNS: [&str; 4] = ["System", "During a partition, by default", "What changes that", "Source"];
-pub const KNOWN_SYSTEMS: [[&str; 4]; 7] = [
-    [
-        "ZooKeeper",
-        "C: writes need a majority; any server answers reads, which may be stale",
-        "sync before a read",
-        "Programmer’s Guide",
-    ],
-    [
-        "etcd",
-        "C: writes and reads need a majority, and otherwise time out",
-        "serializable reads (--consistency=s): any member answers",
-        "API guarantees",
-    ],
-    [
-        "HBase",
-        "C: one server per region; without it the region waits",
-        "Consistency.TIMELINE: read-only copies answer",
-        "Reference Guide",
-    ],
-    ["MongoDB, majority", "C: a primary without a majority steps down", "w: 1, or reading from secondaries", "Manual"],
-    [
-        "Cassandra",
-        "A at ONE: both sides carry on, and the last write wins",
-        "QUORUM; SERIAL for one order",
-        "Documentation",
-    ],
-    [
-        "DynamoDB",
-        "default reads may be stale",
-        "ConsistentRead; global tables accept writes everywhere",
-        "Developer Guide",
-    ],
-    [
-        "Riak",
-        "A: sloppy quorums let both sides carry on",
-        "pr and pw count primary replicas only; allow_mult keeps siblings",
-        "Riak KV documentation",
-    ],
-];
-
 pub const SETTINGS: &str = "Example and network";
-pub const LATENCY: &str = "Latency between servers";
-pub const LATENCY_HINT: &str = "5ms, 2ms..8ms, exp 5ms, lnkd-ssd, wan";
-pub const MERGE: &str = "AP: conflicting writes";
-pub const TIMEOUT: &str = "Timeout";
-pub const TIMEOUT_HINT: &str = "After this time, CP gives up, and AP treats a silent server as cut off.";
-pub const SYNC: &str = "AP: anti-entropy interval";
-pub const SYNC_HINT: &str = "A time such as 50ms, or off. Hints are delivered in any case.";
-
-pub const GOAL_OPERATIONS: &str = "Requests";
-pub const GOAL_PARTITION: &str = "Milliseconds of partition";
-pub const GOAL_IN_PARTITION: &str = "Requests during the partition";
-pub const GOAL_CP_REFUSED: &str = "Requests that fail in CP";
-pub const GOAL_AP_REFUSED: &str = "Requests that fail in AP";
-pub const GOAL_CP_ANSWERED: &str = "Percentage of received requests that CP answers";
-pub const GOAL_CONFLICTS: &str = "Write conflicts in AP";
-pub const GOAL_LOST: &str = "Acknowledged writes that AP loses";
-pub const GOAL_STALE: &str = "Stale reads in AP";
-pub const GOAL_CONVERGED: &str = "AP’s replicas converge";
-pub const GOAL_PAID_OUT: &str = "Money that AP pays out";
-pub const GOAL_CP_PAID_OUT: &str = "Money that CP pays out";
-pub const GOAL_SLOWEST: &str = "CP’s slowest request, in ms";
 
 /// Returns a system's name.
 pub fn side(side: Side) -> &'static str {
@@ -157,37 +39,12 @@ pub fn bank_heading(side: Side) -> &'static str {
     if side == Side::Cp { "CP bank: refuses if unsure" } else { "AP bank: always answers" }
 }
 
-/// Returns the drop-down label for a choice of systems.
-pub fn show(show: Show) -> &'static str {
-    match show {
-        Show::Both => "CP and AP together",
-        Show::Only(Side::Cp) => "CP: refuses if unsure",
-        Show::Only(Side::Ca) => "“CA”: writes wait for every server",
-        Show::Only(_) => "AP: always answers",
-        Show::Levels => "weak, eventual and strong consistency",
-    }
-}
-
-/// Returns the drop-down label for a live workload.
-pub fn workload(workload: Workload) -> &'static str {
-    story(if workload == Workload::Bank { Story::Bank } else { Story::Register })
-}
-
 /// Returns the drop-down label for a story.
 pub fn story(story: Story) -> &'static str {
     match story {
         Story::Register => "a single value",
         Story::Bank => "a bank account (CP bank and AP bank)",
         Story::Cart => "a shopping cart",
-    }
-}
-
-/// Returns the drop-down label for a conflict resolution strategy.
-pub fn merge(merge: Conflicts) -> &'static str {
-    match merge {
-        Conflicts::LastWriteWins => "last write wins",
-        Conflicts::Siblings => "keep both, as siblings",
-        Conflicts::Merge => "merge them, if they are sets",
     }
 }
 
@@ -233,22 +90,6 @@ fn lines(config: &CapConfig, run: &SideRun) -> Vec<String> {
     lines.push(format!("CAP: {}", cap_summary(run)));
     lines.extend(strings::log(&run.stats.experiment));
     lines
-}
-
-/// Summarises a run in one line.
-pub fn score(config: &CapConfig, run: &SideRun) -> String {
-    let mut score = format!(
-        "{}: {} answered · {} stale · {} {}",
-        side(run.side),
-        answered(&run.stats),
-        run.stats.n_violations(Property::NoStaleRead),
-        run.stats.conflicts.len(),
-        if run.stats.conflicts.len() == 1 { "conflict" } else { "conflicts" }
-    );
-    if config.story == Story::Bank {
-        score += &format!(" · {} paid out", run.paid_out());
-    }
-    score
 }
 
 /// Says which of C, A and P a run exhibited.

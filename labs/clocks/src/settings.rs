@@ -182,7 +182,7 @@ impl Config for ClocksConfig {
         ),
         row(
             "cut",
-            strings::CUT_LABEL,
+            "Last ticks inside the cut",
             &TextSetting {
                 lens: lens!(cut),
                 parse: parse_cut,
@@ -190,12 +190,20 @@ impl Config for ClocksConfig {
                 control: Control::Hidden,
             },
         ),
-        row("markers", strings::MARKERS_LABEL, &BoolSetting { lens: lens!(has_markers), is_inverted: false }),
+        row(
+            "markers",
+            "Let Chandy–Lamport choose the cut",
+            &BoolSetting { lens: lens!(has_markers), is_inverted: false },
+        ),
         state_row(
             "pick",
             &TextSetting { lens: lens!(pick), parse: parse_pick, format: String::clone, control: Control::Hidden },
         ),
-        row("results", strings::RESULTS_LABEL, &BoolSetting { lens: lens!(shows_results), is_inverted: false }),
+        row(
+            "results",
+            "Show timestamps, verdicts and deliveries",
+            &BoolSetting { lens: lens!(shows_results), is_inverted: false },
+        ),
         // It has no control, because a problem replaces the lab's page.
         row("exam", "Problem number", &IntegerSetting { lens: lens!(exam), min: 0, max: NUMBER_MAX, stops: &[] }),
     ];

@@ -51,6 +51,9 @@ struct Editor {
     surface: DragSurface,
 }
 
+const KEYS: &str = "Enter selects an event. The left and right arrow keys move an event or a handle, the up and down \
+    arrow keys move an event to another process, and Delete removes it with its message.";
+
 /// Returns the picture, its caption and its controls.
 #[hook]
 pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
@@ -74,7 +77,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         <div class="editor-sheet clocks-sheet" data-setting="d b cut">
             { diagram(&scene, &editor, *is_asking) }
             { results(session, &scene, can_edit) }
-            <p id="clocks-keys" hidden=true>{ strings::KEYS }</p>
+            <p id="clocks-keys" hidden=true>{ KEYS }</p>
         </div>
     };
 

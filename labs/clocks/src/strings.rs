@@ -3,27 +3,17 @@
 use faultline_model::topics::logical_time::{Awaited, BroadcastRun, DeliveryOrder, EventKind, Relation, Timestamp};
 use faultline_platform::format::join_words;
 
-use super::settings::{ClocksConfig, ClocksView, Stamp};
+use super::settings::{ClocksView, Stamp};
 use super::view_model::DiagramScene;
 
-pub const VISUALISATION: &str = "The space-time diagram";
 pub const CONTROLS: &str = "The diagram as text, and the definition";
 pub const DEFINITIONS: &str = "Definitions";
 pub const EVENTS: &str = "Events and their timestamps";
-pub const SETTINGS: &str = "More settings";
 pub const VIEW_LABEL: &str = "View";
 pub const STAMP_LABEL: &str = "Timestamps";
-pub const CUT_PROMPT: &str = "Move the cut, and see which messages cross it in each direction.";
-pub const BROADCAST_PROMPT: &str = "Drag the arrivals, and see which messages each delivery order holds back.";
 pub const ORDER_LABEL: &str = "Delivery order";
 pub const DIAGRAM_LABEL: &str = "Diagram";
 pub const BROADCASTS_LABEL: &str = "Broadcast diagram";
-pub const DIAGRAM_HINT: &str = "One line per process, up to four: “A: local send(m1)”, “B: recv(m1)”. Optional: b=send(m1) names an event, @ gives its tick, and B(-40) a skew in ms.";
-pub const CUT_LABEL: &str = "Last ticks inside the cut";
-pub const MARKERS_LABEL: &str = "Let Chandy–Lamport choose the cut";
-pub const RESULTS_LABEL: &str = "Show timestamps, verdicts and deliveries";
-pub const KEYS: &str = "Enter selects an event. The left and right arrow keys move an event or a handle, the up and down \
-                        arrow keys move an event to another process, and Delete removes it with its message.";
 
 /// A term, its meaning and its source.
 pub type Definition = [&'static str; 3];
@@ -85,14 +75,6 @@ pub const ALL_DEFINITIONS: [Definition; 9] = [
     ],
 ];
 
-pub fn definition(config: &ClocksConfig) -> Definition {
-    ALL_DEFINITIONS[match config.view {
-        ClocksView::Causality => config.stamp as usize,
-        ClocksView::Cut => 4,
-        ClocksView::Broadcast => 5 + config.order as usize,
-    }]
-}
-
 pub fn view_name(view: ClocksView) -> &'static str {
     ["Causality", "Cut", "Broadcast"][view as usize]
 }
@@ -118,11 +100,6 @@ pub fn timestamp(stamp: &Timestamp, kind: Stamp) -> String {
     }
 }
 
-/// Formats a timestamp without its unit, for a narrow picture.
-pub fn short_timestamp(stamp: &Timestamp, kind: Stamp) -> String {
-    if kind == Stamp::Wall { stamp.wall_ms.to_string() } else { timestamp(stamp, kind) }
-}
-
 /// Returns what an event does, such as "sends m1".
 pub fn action(scene: &DiagramScene, event: usize) -> String {
     let verb = match scene.diagram.events()[event].kind {
@@ -132,23 +109,6 @@ pub fn action(scene: &DiagramScene, event: usize) -> String {
         EventKind::Broadcast => "broadcasts",
     };
     format!("{verb} {}", scene.message(event))
-}
-
-/// Describes an event with all that the picture shows about it.
-pub fn describe(scene: &DiagramScene, event: usize) -> String {
-    let diagram = scene.diagram;
-    let mut text =
-        format!("{}, {}, at tick {}", diagram.name(event), action(scene, event), diagram.events()[event].tick);
-    if scene.stamp != Stamp::None {
-        text += &format!(", timestamp {}", timestamp(&scene.stamps[event], scene.stamp));
-    }
-    let word = match scene.relation(event) {
-        Some(Relation::Before) => "before",
-        Some(Relation::After) => "after",
-        Some(Relation::Concurrent) => "concurrent with",
-        Some(Relation::Same) | None => return text,
-    };
-    format!("{text}, {word} {}", scene.config.pick)
 }
 
 /// Returns what a process delivers, such as "C delivers m1, m2".
@@ -378,6 +338,7 @@ mod tests {
     use faultline_platform::query::encode_query;
 
     use super::*;
+    use crate::settings::ClocksConfig;
 
     #[test]
     fn skews_are_given_as_the_reason_only_if_they_are_within_the_delays() {

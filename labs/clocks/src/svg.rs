@@ -1,6 +1,6 @@
 //! Draws a space-time diagram: a line for each process, its events, the messages between them, and the view's results.
 
-use faultline_model::topics::logical_time::{DeliveryOrder, EventKind, LAST_TICK, Marker, Relation};
+use faultline_model::topics::logical_time::{DeliveryOrder, EventKind, LAST_TICK, Marker, Relation, Timestamp};
 use faultline_viz::description::description;
 use faultline_viz::shapes::{circle, path, rect, text};
 use yew::prelude::*;
@@ -57,13 +57,30 @@ fn text_alternative(scene: &DiagramScene) -> String {
 
 /// Describes the events and the cut.
 fn describe_events(scene: &DiagramScene) -> String {
-    let events: Vec<String> = (0..scene.diagram.events().len()).map(|event| strings::describe(scene, event)).collect();
+    let events: Vec<String> = (0..scene.diagram.events().len()).map(|event| describe(scene, event)).collect();
     let ticks = scene
         .cut
         .iter()
         .enumerate()
         .map(|(process, tick)| format!(" The cut takes {} up to tick {tick}.", scene.process_name(process)));
     format!("A space-time diagram. {}.{}", events.join("; "), ticks.collect::<String>())
+}
+
+/// Describes an event with all that the picture shows about it.
+fn describe(scene: &DiagramScene, event: usize) -> String {
+    let diagram = scene.diagram;
+    let mut text =
+        format!("{}, {}, at tick {}", diagram.name(event), strings::action(scene, event), diagram.events()[event].tick);
+    if scene.stamp != Stamp::None {
+        text += &format!(", timestamp {}", strings::timestamp(&scene.stamps[event], scene.stamp));
+    }
+    let word = match scene.relation(event) {
+        Some(Relation::Before) => "before",
+        Some(Relation::After) => "after",
+        Some(Relation::Concurrent) => "concurrent with",
+        Some(Relation::Same) | None => return text,
+    };
+    format!("{text}, {word} {}", scene.config.pick)
 }
 
 /// Draws an arrow that stays `gap` away from both ends, with its name at `percent` of the way.
@@ -231,7 +248,7 @@ impl Picture<'_> {
         }
 
         let is_narrow = self.geometry.is_narrow;
-        let format = if is_narrow { strings::short_timestamp } else { strings::timestamp };
+        let format = if is_narrow { short_timestamp } else { strings::timestamp };
         let char_width = if is_narrow { 6 } else { 7 };
         let font = if is_narrow { 13 } else { 14 };
         let arrows = scene.diagram.arrows();
@@ -285,7 +302,7 @@ impl Picture<'_> {
         html! {
             <g class={classes!("clock-event", self.event_class(index), draggable)}
                 data-event={index.to_string()} tabindex={if_live("0".to_owned())} role={if_live("button".to_owned())}
-                aria-pressed={if_live(is_selected.to_string())} aria-label={if_live(strings::describe(scene, index))}>
+                aria-pressed={if_live(is_selected.to_string())} aria-label={if_live(describe(scene, index))}>
                 { circle("event-ring", [x, y], radius + 4) }
                 { circle("event-dot", [x, y], radius) }
                 { text("", [x, y + 4], 13, name) }
@@ -353,4 +370,9 @@ impl Picture<'_> {
             .chain(sequencer)
             .collect()
     }
+}
+
+/// Formats a timestamp without its unit, for a narrow picture.
+fn short_timestamp(stamp: &Timestamp, kind: Stamp) -> String {
+    if kind == Stamp::Wall { stamp.wall_ms.to_string() } else { strings::timestamp(stamp, kind) }
 }

@@ -34,6 +34,8 @@ pub struct ClocksTabProps {
     pub layout: LabLayout,
 }
 
+const SETTINGS: &str = "More settings";
+
 static TABS: TabSet<ClocksTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |props| theory(&props.session.config)),
@@ -47,8 +49,8 @@ static TABS: TabSet<ClocksTabProps> = TabSet {
         section(Tab::Run, strings::EVENTS, |props| {
             panel("timestamps", strings::EVENTS, vec![events(&props.session.config)])
         }),
-        section(Tab::Settings, strings::SETTINGS, |props| {
-            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["markers", "results"])])
+        section(Tab::Settings, SETTINGS, |props| {
+            panel("more-settings", SETTINGS, vec![fields(&props.session, "many", &["markers", "results"])])
         }),
         optional_section(
             Tab::Settings,
@@ -121,6 +123,9 @@ fn replace_diagram(
     }))
 }
 
+const DIAGRAM_HINT: &str = "One line per process, up to four: “A: local send(m1)”, “B: recv(m1)”. Optional: \
+    b=send(m1) names an event, @ gives its tick, and B(-40) a skew in ms.";
+
 /// Renders the diagram as editable text.
 pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let text = session.config.diagram().to_text("\n");
@@ -134,5 +139,5 @@ pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html 
         }
     });
     let canonical = |text: &str| Ok(text.parse::<Diagram>()?.to_text("\n"));
-    lockable(key, notation_field([label, strings::DIAGRAM_HINT], text, canonical, on_input))
+    lockable(key, notation_field([label, DIAGRAM_HINT], text, canonical, on_input))
 }

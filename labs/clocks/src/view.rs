@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::settings::{ClocksConfig, ClocksView};
 use super::sheet::{SheetProps, use_sheet};
+use super::strings::Definition;
 use super::tabs::{self, ClocksTabProps};
 use super::{fingerprint, strings};
 
@@ -43,7 +44,7 @@ pub fn ClocksLab() -> Html {
     let is_narrow = layout.viewport.is_narrow;
     let mut sheet = use_sheet(&SheetProps { session: session.clone(), is_asking, is_narrow });
     if !is_asking {
-        let [term, meaning, source] = strings::definition(config);
+        let [term, meaning, source] = definition_for(config);
         sheet.controls.settings = rest.get().map_or_else(placeholder, |rest| (rest.notation)(&props));
         sheet.controls.working = Some(definition(term, meaning, source));
     }
@@ -51,16 +52,24 @@ pub fn ClocksLab() -> Html {
     let play = if layout.mode == Mode::Play { rest.require().map(|rest| (rest.play)(&props)) } else { None };
     let page = PageSlots {
         class: "clocks editor-lab simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["The space-time diagram", strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
         play_prompt: match config.view {
             ClocksView::Causality => None,
-            ClocksView::Cut => Some(strings::CUT_PROMPT),
-            ClocksView::Broadcast => Some(strings::BROADCAST_PROMPT),
+            ClocksView::Cut => Some("Move the cut, and see which messages cross it in each direction."),
+            ClocksView::Broadcast => Some("Drag the arrivals, and see which messages each delivery order holds back."),
         },
         play: play.unwrap_or_default(),
         tabs: rest.view(|rest| (rest.tabs)(&props)),
         ..sheet
     };
     layout.view(&session, page)
+}
+
+fn definition_for(config: &ClocksConfig) -> Definition {
+    strings::ALL_DEFINITIONS[match config.view {
+        ClocksView::Causality => config.stamp as usize,
+        ClocksView::Cut => 4,
+        ClocksView::Broadcast => 5 + config.order as usize,
+    }]
 }

@@ -13,19 +13,22 @@ pub fn measures() -> Table<CommitConfig> {
 
     table.bound("waiting_max", "0", whole, |config, _, max| {
         let n_waiting = either_vote(config).map(|runs| runs.iter().filter(|run| run.is_blocked()).count());
-        Condition::new(strings::goal_waiting(max.value), n_waiting.into_iter().all(|n| max.admits(n)))
+        Condition::new(goal_waiting(max.value), n_waiting.into_iter().all(|n| max.admits(n)))
     });
     table.flag("together", "yes", |config, _| {
-        Condition::new(strings::GOAL_ATOMIC, either_vote(config).iter().flatten().all(CommitRun::is_atomic))
+        Condition::new(
+            "Both banks commit or neither does, at every crash point and however B votes",
+            either_vote(config).iter().flatten().all(CommitRun::is_atomic),
+        )
     });
     table.flag("half", "yes", |config, _| {
         Condition::new(
-            strings::GOAL_NOT_ATOMIC,
+            "At some crash point, one bank commits and the other aborts",
             !two_phase_commit::table(&config.plan).iter().all(CommitRun::is_atomic),
         )
     });
     table.flag("half_here", "yes", |config, _| {
-        Condition::new(strings::GOAL_NOT_ATOMIC_HERE, !config.execute(config.crash()).result().is_atomic())
+        Condition::new("The coordinator crashes at that point", !config.execute(config.crash()).result().is_atomic())
     });
 
     table.flag("crash", "yes", |config, _| Condition::new(strings::CRASH_LABEL, config.has_crash));
@@ -34,12 +37,20 @@ pub fn measures() -> Table<CommitConfig> {
     });
     table.flag("no_guessing", "yes", |config, _| {
         let is_met = matches!(config.plan.in_doubt_policy, InDoubtPolicy::Wait | InDoubtPolicy::Ask);
-        Condition::new(strings::GOAL_NO_GUESSING, is_met)
+        Condition::new("No bank is set to guess the outcome on a timeout", is_met)
     });
     table.flag("alone", "yes", |config, _| {
-        Condition::new(strings::GOAL_ALONE, config.plan.decision_store == DecisionStore::Coordinator)
+        Condition::new("The coordinator has no replicas", config.plan.decision_store == DecisionStore::Coordinator)
     });
     table
+}
+
+/// Describes the challenge condition that limits the number of blocking runs.
+fn goal_waiting(n: usize) -> String {
+    match n {
+        0 => "No bank is blocked until the coordinator returns, at any crash point and however B votes".to_owned(),
+        n => format!("A bank is blocked at no more than {n} crash points, however B votes"),
+    }
 }
 
 /// Returns the runs at every crash point, for each of B's votes. A guarantee must hold for both: aborting on a timeout

@@ -331,7 +331,7 @@ impl Diagram<'_> {
         let Some(on_press) = on_press else { return self.message(route, 30, name) };
         let at = route.along(self.frame, 30);
         let label = html! { <>{ circle("touch-target", at, 16) }{ pill(at, Tone::Ink, name) }</> };
-        let vote = pressable(strings::vote_button(name), None, on_press.clone(), label);
+        let vote = pressable(vote_button(name), None, on_press.clone(), label);
         html! { <g>{ route.arrow(self.frame, "", Tone::Grey) }{ vote }</g> }
     }
 
@@ -407,4 +407,9 @@ impl Diagram<'_> {
         };
         html! { <>{ avatar(0, [636, 130], ".6", expression) }{ text("", [636, 172], SMALL, "Ana") }</> }
     }
+}
+
+/// Returns the accessible name of bank B's vote in the picture.
+fn vote_button(vote: &str) -> String {
+    format!("Change bank B’s vote from {vote}")
 }

@@ -40,7 +40,7 @@ impl LabSpec for CommitConfig {
         ("beside", strings::CONTROLS),
         ("happened", strings::EVENT_LOG),
         ("rules", strings::RULES),
-        ("chances", strings::BLOCKING),
+        ("chances", "Blocked transactions"),
         hideable::PREDICTIONS,
         hideable::CHALLENGES,
         hideable::SHARE,

@@ -124,7 +124,7 @@ impl Config for CommitConfig {
         // Before `crash`, so that `crash=off` in a link has the last word.
         row(
             "point",
-            strings::POINT_LABEL,
+            "The coordinator crashes",
             &ChoiceSetting {
                 lens: Lens { get: |config: &Self| config.point, set: Self::set_point },
                 choices: CRASH_POINTS,
@@ -134,16 +134,16 @@ impl Config for CommitConfig {
         row("crash", strings::CRASH_LABEL, &BoolSetting { lens: lens!(has_crash), is_inverted: false }).link_only(""),
         row(
             "keeper",
-            strings::RECOVERY_LABEL,
+            "After a crash, the coordinator",
             &ChoiceSetting {
                 lens: Lens { get: Self::recovery, set: Self::set_recovery },
                 choices: RECOVERIES,
-                name: strings::recovery,
+                name: recovery_label,
             },
         ),
         row(
             "silence",
-            strings::IN_DOUBT_POLICY_LABEL,
+            "A bank in doubt",
             &ChoiceSetting {
                 lens: lens!(plan.in_doubt_policy),
                 choices: IN_DOUBT_POLICIES,
@@ -157,19 +157,15 @@ impl Config for CommitConfig {
         ),
         row(
             "rate",
-            strings::RATE_LABEL,
+            "Transactions per second",
             &IntegerSetting { lens: lens!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
         )
         .link_only("chances"),
-        row(
-            "journey",
-            strings::LATENCY_LABEL,
-            &DurationSetting { lens: lens!(latency), min: Tick::ZERO, max: Tick::SECOND },
-        )
-        .link_only("chances"),
+        row("journey", "Message delay", &DurationSetting { lens: lens!(latency), min: Tick::ZERO, max: Tick::SECOND })
+            .link_only("chances"),
         row(
             "force",
-            strings::FORCE_LABEL,
+            "Time per fsync",
             &DurationSetting { lens: lens!(force_time), min: Tick::ZERO, max: Tick::SECOND },
         )
         .link_only("chances"),
@@ -177,6 +173,15 @@ impl Config for CommitConfig {
     ];
 
     fingerprint_field!(trace);
+}
+
+/// Says what follows the coordinator's crash.
+fn recovery_label(recovery: Recovery) -> &'static str {
+    match recovery {
+        Recovery::StaysDown => "stays down",
+        Recovery::Restarts => "restarts",
+        Recovery::Replicas => "is replaced by a replica",
+    }
 }
 
 #[cfg(test)]

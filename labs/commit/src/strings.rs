@@ -1,4 +1,4 @@
-//! UI strings of the two-phase commit lab.
+//! The words that several files of the two-phase commit lab share.
 
 use faultline_model::topics::two_phase_commit::formulas::{any_in_doubt, in_doubt, span};
 use faultline_model::topics::two_phase_commit::{
@@ -6,56 +6,13 @@ use faultline_model::topics::two_phase_commit::{
 };
 use faultline_platform::format::{fixed, plain_percent};
 
-use super::settings::{CommitConfig, Recovery};
+use super::settings::CommitConfig;
 
-pub const VISUALISATION: &str = "Messages, locks and the crash";
 pub const CONTROLS: &str = "Story and controls";
 pub const EVENT_LOG: &str = "Event log";
 pub const RULES: &str = "All policies";
-pub const RULES_HINT: &str = "The outcome for each crash point (rows). In the first four columns, the coordinator stays down and a \
-    bank in doubt follows the policy named. In the last two, the bank waits.";
-pub const BLOCKING: &str = "Blocked transactions";
-pub const IN_DOUBT: &str = "Transactions in doubt per crash";
-pub const ANY_IN_DOUBT: &str = "Crashes that block at least one";
-pub const GUARANTEES: &str = "Guarantees";
-
-pub const MAIN_IDEA: &str = "A participant that has voted yes cannot decide alone";
-pub const MAIN_IDEA_TEXT: [&str; 2] = [
-    "In [two-phase commit](term:two-phase-commit), a yes vote is a promise to follow the coordinator’s decision. Until that \
-     decision arrives, the participant is *in doubt* and keeps its locks.",
-    "In both of these runs, bank B votes yes and then hears nothing. One run must abort and the other must commit, so either \
-     guess can be wrong. B has to wait: the protocol is *blocking*.",
-];
-pub const MAIN_IDEA_SOURCE: &str = "Only the coordinator crashes here, and no message is lost. Source: Bernstein, Hadzilacos and \
-    Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 7.";
-
-pub const POINT_LABEL: &str = "The coordinator crashes";
 pub const CRASH_LABEL: &str = "The coordinator can crash";
-pub const RECOVERY_LABEL: &str = "After a crash, the coordinator";
-pub const IN_DOUBT_POLICY_LABEL: &str = "A bank in doubt";
 pub const VOTE_LABEL: &str = "Bank B votes";
-pub const VIEW_LABEL: &str = "Show";
-pub const RATE_LABEL: &str = "Transactions per second";
-pub const LATENCY_LABEL: &str = "Message delay";
-pub const FORCE_LABEL: &str = "Time per fsync";
-
-pub const ATOMICITY: &str = "Atomicity: both banks commit, or neither does";
-pub const NON_BLOCKING: &str = "Non-blocking: no bank has to wait for a crashed coordinator";
-pub const FOLLOWS_LOG: &str = "The decision is followed: no bank contradicts the coordinator’s log";
-
-/// Returns the accessible name of bank B's vote in the picture.
-pub fn vote_button(vote: &str) -> String {
-    format!("Change bank B’s vote from {vote}")
-}
-
-/// Says what follows the coordinator's crash.
-pub fn recovery(recovery: Recovery) -> &'static str {
-    match recovery {
-        Recovery::StaysDown => "stays down",
-        Recovery::Restarts => "restarts",
-        Recovery::Replicas => "is replaced by a replica",
-    }
-}
 
 /// Names the action of an in-doubt participant that hears nothing from the coordinator.
 pub fn in_doubt_policy(in_doubt_policy: InDoubtPolicy) -> &'static str {
@@ -170,9 +127,9 @@ pub fn event(event: CommitEvent) -> String {
 pub fn guarantees(runs: &[Execution]) -> [(&'static str, Option<String>); 3] {
     let violation = |violates: fn(&Execution) -> bool| runs.iter().find(|run| violates(run)).map(line);
     [
-        (ATOMICITY, violation(|run| run.verdict() == Verdict::NotAtomic)),
-        (NON_BLOCKING, violation(Execution::blocks)),
-        (FOLLOWS_LOG, violation(Execution::contradicts_log)),
+        ("Atomicity: both banks commit, or neither does", violation(|run| run.verdict() == Verdict::NotAtomic)),
+        ("Non-blocking: no bank has to wait for a crashed coordinator", violation(Execution::blocks)),
+        ("The decision is followed: no bank contradicts the coordinator’s log", violation(Execution::contradicts_log)),
     ]
 }
 
@@ -180,18 +137,4 @@ pub fn guarantees(runs: &[Execution]) -> [(&'static str, Option<String>); 3] {
 pub fn in_doubt_closed_forms(config: &CommitConfig) -> [String; 2] {
     let span = span(config.latency, config.force_time);
     [fixed(in_doubt(config.rate, span), 2), plain_percent(any_in_doubt(config.rate, span), 1)]
-}
-
-pub const GOAL_ALONE: &str = "The coordinator has no replicas";
-pub const GOAL_NO_GUESSING: &str = "No bank is set to guess the outcome on a timeout";
-pub const GOAL_ATOMIC: &str = "Both banks commit or neither does, at every crash point and however B votes";
-pub const GOAL_NOT_ATOMIC: &str = "At some crash point, one bank commits and the other aborts";
-pub const GOAL_NOT_ATOMIC_HERE: &str = "The coordinator crashes at that point";
-
-/// Describes the challenge condition that limits the number of blocking runs.
-pub fn goal_waiting(n: usize) -> String {
-    match n {
-        0 => "No bank is blocked until the coordinator returns, at any crash point and however B votes".to_owned(),
-        n => format!("A bank is blocked at no more than {n} crash points, however B votes"),
-    }
 }

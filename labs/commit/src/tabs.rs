@@ -27,13 +27,15 @@ pub struct CommitTabProps {
     pub layout: LabLayout,
 }
 
+const GUARANTEES: &str = "Guarantees";
+
 static TABS: TabSet<CommitTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |_| main_idea_tab()),
         section(Tab::Theory, strings::RULES, |props| policies_tab(&props.session.config)),
-        section(Tab::Run, strings::GUARANTEES, |props| {
+        section(Tab::Run, GUARANTEES, |props| {
             let list = guarantee_list(strings::guarantees(&props.session.config.execute_all()));
-            panel("guarantees", strings::GUARANTEES, vec![list])
+            panel("guarantees", GUARANTEES, vec![list])
         }),
         section(Tab::Run, strings::EVENT_LOG, |props| event_log_tab(&props.session.config)),
         optional_section(
@@ -53,6 +55,15 @@ pub fn render_tabs(props: &CommitTabProps) -> Html {
         props.session.config.to_permalink_query(&fingerprint(&runs(&props.session.config)))
     })
 }
+
+const MAIN_IDEA_TEXT: [&str; 2] = [
+    "In [two-phase commit](term:two-phase-commit), a yes vote is a promise to follow the coordinator’s decision. \
+     Until that decision arrives, the participant is *in doubt* and keeps its locks.",
+    "In both of these runs, bank B votes yes and then hears nothing. One run must abort and the other must commit, so \
+     either guess can be wrong. B has to wait: the protocol is *blocking*.",
+];
+const MAIN_IDEA_SOURCE: &str = "Only the coordinator crashes here, and no message is lost. Source: \
+    Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 7.";
 
 /// Renders two runs that look the same to bank B until the coordinator restarts, and have opposite outcomes.
 fn main_idea_tab() -> Html {
@@ -75,12 +86,15 @@ fn main_idea_tab() -> Html {
     };
     main_idea(Chapter {
         part: "",
-        title: strings::MAIN_IDEA,
-        paragraphs: strings::MAIN_IDEA_TEXT.map(str::to_owned).into(),
+        title: "A participant that has voted yes cannot decide alone",
+        paragraphs: MAIN_IDEA_TEXT.map(str::to_owned).into(),
         figure: html! { <div class="look-alikes">{ draw(before_deciding) }{ draw(before_telling_b) }</div> },
-        note: dynamic_text(strings::MAIN_IDEA_SOURCE),
+        note: dynamic_text(MAIN_IDEA_SOURCE),
     })
 }
+
+const RULES_HINT: &str = "The outcome for each crash point (rows). In the first four columns, the coordinator stays \
+    down and a bank in doubt follows the policy named. In the last two, the bank waits.";
 
 /// Renders the outcome of every policy and every kind of recovery at every crash point.
 fn policies_tab(config: &CommitConfig) -> Html {
@@ -99,7 +113,7 @@ fn policies_tab(config: &CommitConfig) -> Html {
     let outcomes = |crash| variants.iter().map(|variant| strings::outcome(&variant.execute(crash))).collect();
     let rows = CRASH_POINTS.iter().map(|(_, crash)| row(strings::crash_point(*crash), outcomes(*crash))).collect();
     let vote = if config.plan.has_refusal { "no" } else { "yes" };
-    let text = format!("{} Bank B votes {vote}, as in your run.", strings::RULES_HINT);
+    let text = format!("{RULES_HINT} Bank B votes {vote}, as in your run.");
     panel("rules", strings::RULES, vec![hint(text), table(strings::RULES, &head(&columns), rows)])
 }
 
@@ -115,6 +129,6 @@ fn event_log_tab(config: &CommitConfig) -> Html {
 fn in_doubt(session: &Session<CommitConfig>) -> Html {
     let is_linked = ["rate", "journey", "force"].iter().any(|key| session.reveals(key));
     let [mean, any] = strings::in_doubt_closed_forms(&session.config);
-    let text = format!("{}: {mean}. {}: {any}.", strings::IN_DOUBT, strings::ANY_IN_DOUBT);
+    let text = format!("Transactions in doubt per crash: {mean}. Crashes that block at least one: {any}.");
     html! { <p class="chances" data-announce="" hidden={!is_linked}>{ dynamic_text(text) }</p> }
 }

@@ -38,7 +38,7 @@ pub fn CommitLab() -> Html {
     let props = CommitTabProps { session: session.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "commit simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["Messages, locks and the crash", strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&runs(&session.config))),
         picture,
         caption: caption_of(with_emphasis(&caption(&vm))),
@@ -100,7 +100,7 @@ fn controls(session: &CommitSession) -> Controls {
     controls
         .fields(session, &["silence", "keeper"])
         .with("refuse", bool_switch(strings::VOTE_LABEL, strings::vote_of_b, config.plan.has_refusal, on_vote))
-        .with("view", bool_switch(strings::VIEW_LABEL, strings::view, config.is_view_of_b, on_view))
+        .with("view", bool_switch("Show", strings::view, config.is_view_of_b, on_view))
 }
 
 /// Renders a switch with a named option for `false` and one for `true`.

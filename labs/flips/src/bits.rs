@@ -31,7 +31,7 @@ pub fn Bits(props: &BitsProps) -> Html {
                     { for buttons }
                 </div>
             </Lockable>
-            <p id="bit-keys-hint" hidden=true>{ strings::BITS }</p>
+            <p id="bit-keys-hint" hidden=true>{ "Bits of the message. The arrow keys move, and Enter flips a bit." }</p>
         </>
     }
 }
@@ -66,8 +66,16 @@ fn bit_button(session: &Session<FlipsConfig>, focused: &UseStateHandle<u32>, num
     let tabindex = if number == (**focused).min(n_bits - 1) { "0" } else { "-1" };
     html! {
         <button key={number} type="button" id={format!("bit-{number}")} {tabindex} {onclick}
-            aria-label={strings::bit(session.config.message, number)} aria-pressed={is_flipped.to_string()} />
+            aria-label={bit_label(session.config.message, number)} aria-pressed={is_flipped.to_string()} />
     }
+}
+
+/// Returns a bit's accessible name: `Bit 4 of character 6, “1”`.
+fn bit_label(message: u64, number: u32) -> String {
+    let at = number / 8;
+    let bit = number % 8;
+    let character = strings::character(message.to_be_bytes()[at as usize]);
+    format!("Bit {} of character {}, “{character}”", bit + 1, at + 1)
 }
 
 #[derive(Properties, PartialEq)]

@@ -29,7 +29,7 @@ pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
         BitGrid { size: [900, 560], top: 60, left: 66, pitch: [12, (420 / n_rows).min(12)], font_size: 22 }
     };
 
-    let [heading, detected, missed] = strings::crc_captions(length);
+    let [heading, detected, missed] = crc_captions(length);
     let [detected, missed] = if is_asking { Default::default() } else { [detected, missed] };
     let pattern = if is_asking { None } else { undetected_error(length) }.unwrap_or_default();
 
@@ -47,6 +47,20 @@ pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
             { text("start bad", [grid.left, below + line], grid.font_size, missed) }
         </svg>
     }
+}
+
+/// Returns the captions of the CRC-32 view: its heading, the errors that are always detected, and the one that is
+/// missed.
+fn crc_captions(length: u32) -> [String; 3] {
+    let detected = |n| format!("CRC-32 detects every error of up to {}.", strings::bits(n));
+    let [detected, missed] = match undetected_error(length) {
+        Some(positions) => {
+            let n = positions.len() as u32;
+            [detected(n - 1), format!("But it misses these {n} bit flips.")]
+        }
+        None => [detected(5), String::new()],
+    };
+    [format!("A message of {}, and its CRC-32", strings::bits(length)), detected, missed]
 }
 
 impl BitGrid {

@@ -52,7 +52,7 @@ impl Config for FlipsConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "message",
-            strings::MESSAGE_LABEL,
+            "Message",
             &TextSetting {
                 lens: lens!(message),
                 parse: parse_message,
@@ -60,16 +60,16 @@ impl Config for FlipsConfig {
                 control: Control::Text { chars_max: N_BYTES },
             },
         )
-        .hint(strings::MESSAGE_HINT),
+        .hint("Up to 8 ASCII characters, padded with spaces."),
         row(
             "flips",
             strings::FLIPS_LABEL,
             &TextSetting { lens: lens!(flips), parse: parse_flips, format: format_flips, control: Control::Hidden },
         ),
-        row("lost", strings::LOST_LABEL, &SliderSetting { lens: lens!(lost), min: 0, max: |_| 5 }),
+        row("lost", "Erasures at the end", &SliderSetting { lens: lens!(lost), min: 0, max: |_| 5 }),
         row(
             "length",
-            strings::LENGTH_LABEL,
+            "Message length in bits",
             &IntegerSetting {
                 lens: lens!(length),
                 min: N_BITS,

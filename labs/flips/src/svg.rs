@@ -81,9 +81,30 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
             { for (0..).zip(results).map(|(row, result)| geometry.code_row(result, row, is_asking)) }
         </g>
     };
-    let description = strings::describe(config, if is_asking { &[] } else { results });
+    let description = describe(config, if is_asking { &[] } else { results });
     shapes::inert_picture(picture_size(is_narrow), description, content)
 }
+
+/// Describes the visualisation for screen readers.
+fn describe(config: &FlipsConfig, all: &[CodeResult]) -> String {
+    let sent = strings::message(config.message);
+    let lines = all.iter().map(|result| format!(" {}.", result_line(result))).collect::<String>();
+    format!("Ana sends “{sent}”, and “{}” arrives.{lines}", strings::arriving(config))
+}
+
+/// Describes a code's verdict, the message that the receiver accepts, and the comparison behind them.
+fn result_line(result: &CodeResult) -> String {
+    let &CodeResult { code: used, sent_check, recomputed_check, outcome, .. } = result;
+    let recomputed = recomputed_check.map(|check| format!(", recomputed {}", check_bits(used, check)));
+    let comparison = format!("check bits: sent {}{}", check_bits(used, sent_check), recomputed.unwrap_or_default());
+    format!("{}: {}; the bank {} ({comparison})", strings::code(used), verdict_label(outcome), action_label(result))
+}
+
+/// The headings of the check bits, each for the wide and for the narrow picture.
+const ANA_SENDS: [&str; 2] = ["Ana sends", "Ana"];
+const BANK_COMPUTES: [&str; 2] = ["Bank computes", "Bank"];
+/// The key to the ring in the wide and in the narrow picture.
+const ECC_KEY: [&str; 2] = ["the bit that ECC memory changes as its repair", "= ECC’s repair"];
 
 impl Geometry {
     fn headings(&self) -> Html {
@@ -91,14 +112,14 @@ impl Geometry {
         let above_table = self.table[2] - 7;
         html! {
             <>
-                { text("soft", [self.headings_x[0], above_bits], SMALL, strings::SENT) }
-                { text("soft", [self.bits[0] + 4 * self.pitch[0], above_bits], SMALL, strings::ON_THE_WAY) }
-                { text("soft", [self.headings_x[1], above_bits], SMALL, strings::ARRIVES) }
+                { text("soft", [self.headings_x[0], above_bits], SMALL, "Sent") }
+                { text("soft", [self.bits[0] + 4 * self.pitch[0], above_bits], SMALL, "Bits on the way") }
+                { text("soft", [self.headings_x[1], above_bits], SMALL, "Arrived") }
                 if !self.is_narrow {
-                    { text("start soft", [self.table[0], above_table], SMALL, strings::CHECK_BITS) }
+                    { text("start soft", [self.table[0], above_table], SMALL, "Check bits") }
                 }
-                { text("soft", [self.columns[0], above_table], SMALL, strings::ANA_SENDS[usize::from(self.is_narrow)]) }
-                { text("soft", [self.columns[1], above_table], SMALL, strings::BANK_COMPUTES[usize::from(self.is_narrow)]) }
+                { text("soft", [self.columns[0], above_table], SMALL, ANA_SENDS[usize::from(self.is_narrow)]) }
+                { text("soft", [self.columns[1], above_table], SMALL, BANK_COMPUTES[usize::from(self.is_narrow)]) }
             </>
         }
     }
@@ -133,7 +154,7 @@ impl Geometry {
         let value = || byte.map(|byte| byte.to_string()).unwrap_or_default();
         html! {
             <>
-                { text(class, [x, y], 16, byte.map_or_else(|| "?".to_owned(), strings::letter)) }
+                { text(class, [x, y], 16, byte.map_or_else(|| "?".to_owned(), letter)) }
                 if !self.is_narrow {
                     { text(value_class, [x + VALUE_OFFSET, y], SMALL, value()) }
                 }
@@ -166,7 +187,7 @@ impl Geometry {
             <>
                 { ring(self.bit_centre(number), self.bit_size().map(|side| side + 6)) }
                 { ring([x, y], [12, 12]) }
-                { text("start soft", [x + 11, y + 4], SMALL, strings::ECC_KEY[usize::from(self.is_narrow)]) }
+                { text("start soft", [x + 11, y + 4], SMALL, ECC_KEY[usize::from(self.is_narrow)]) }
             </>
         }
     }
@@ -184,10 +205,10 @@ impl Geometry {
             <>
                 if has_code(results, Code::Sum) {
                     { stroke("thin", rules, Tone::Ink) }
-                    { self.total(strings::SUM, sum_y, byte_sum(sent), arrived.map(byte_sum)) }
+                    { self.total("sum of the characters", sum_y, byte_sum(sent), arrived.map(byte_sum)) }
                 }
                 if has_code(results, Code::Parity) {
-                    { self.total(strings::ONES, ones_y, sent.count_ones(), arrived.map(u64::count_ones)) }
+                    { self.total("number of ones", ones_y, sent.count_ones(), arrived.map(u64::count_ones)) }
                 }
             </>
         }
@@ -216,8 +237,8 @@ impl Geometry {
         let code = result.code;
         let Comparison { tone, sign, recomputed } = Comparison::new(result, is_asking);
         let class = if is_asking { "start soft" } else { verdict_class(result.outcome) };
-        let verdict = if is_asking { String::new() } else { strings::verdict_with_symbol(result.outcome) };
-        let action = if is_asking { String::new() } else { strings::action(result) };
+        let verdict = if is_asking { String::new() } else { verdict_with_symbol(result.outcome) };
+        let action = if is_asking { String::new() } else { action_label(result) };
 
         let font_size = if matches!(code, Code::Parity | Code::Sum) { self.font_size + 2 } else { SMALL };
         let recomputed_size = if sign.is_empty() { SMALL } else { font_size };
@@ -230,7 +251,7 @@ impl Geometry {
             <g>
                 { stroke("thin", format!("M{left} {top}H{right}"), Tone::Paper) }
                 { text("start", [left, name_y], self.font_size, strings::code(code)) }
-                { chip([sent_x, y], chip_size, Tone::Wash, font_size, &strings::check_bits(code, result.sent_check)) }
+                { chip([sent_x, y], chip_size, Tone::Wash, font_size, &check_bits(code, result.sent_check)) }
                 { text("", [(sent_x + recomputed_x) / 2, y + 5], sign_size, sign) }
                 { chip([recomputed_x, y], chip_size, tone, recomputed_size, &recomputed) }
                 { text(class, [verdict_x, verdict_y], self.font_size, verdict) }
@@ -240,6 +261,51 @@ impl Geometry {
                 }
             </g>
         }
+    }
+}
+
+/// Formats a single character, making a space visible.
+fn letter(byte: u8) -> String {
+    if byte == b' ' { '␣' } else { strings::character(byte) }.to_string()
+}
+
+fn verdict_with_symbol(outcome: CheckOutcome) -> String {
+    format!("{} {}", symbol(outcome), verdict_label(outcome))
+}
+
+/// Returns the symbol of a verdict: the message is right, rejected, or wrong but accepted.
+fn symbol(outcome: CheckOutcome) -> &'static str {
+    match outcome {
+        CheckOutcome::Unchanged | CheckOutcome::Repaired => "✓",
+        CheckOutcome::Detected => "!",
+        CheckOutcome::Undetected | CheckOutcome::Miscorrected => "✗",
+    }
+}
+
+/// Names the outcome of decoding.
+fn verdict_label(outcome: CheckOutcome) -> &'static str {
+    match outcome {
+        CheckOutcome::Unchanged => "no error",
+        CheckOutcome::Undetected => "missed the error",
+        CheckOutcome::Detected => "error detected",
+        CheckOutcome::Repaired => "corrected",
+        CheckOutcome::Miscorrected => "miscorrected",
+    }
+}
+
+/// Says what the bank does with the message.
+fn action_label(result: &CodeResult) -> String {
+    result
+        .accepted
+        .map_or_else(|| "asks Ana to resend".to_owned(), |text| format!("accepts “{}”", strings::message(text)))
+}
+
+/// Formats check bits: in decimal if they follow from a total in the picture, and otherwise in eight digits.
+fn check_bits(code: Code, check: u32) -> String {
+    match code {
+        Code::Parity | Code::Sum => check.to_string(),
+        Code::Hamming => format!("{check:08b}"),
+        Code::Crc | Code::ReedSolomon => format!("{check:08x}"),
     }
 }
 
@@ -257,11 +323,11 @@ impl Comparison {
             return Comparison { tone: Tone::Ghost, sign: "", recomputed: "?".to_owned() };
         }
         let Some(check) = result.recomputed_check else {
-            return Comparison { tone: Tone::Ghost, sign: "", recomputed: strings::INCOMPLETE.to_owned() };
+            return Comparison { tone: Tone::Ghost, sign: "", recomputed: "gap".to_owned() };
         };
 
         let (tone, sign) = if check == result.sent_check { (Tone::Wash, "=") } else { (Tone::Lit, "≠") };
-        Comparison { tone, sign, recomputed: strings::check_bits(result.code, check) }
+        Comparison { tone, sign, recomputed: check_bits(result.code, check) }
     }
 }
 

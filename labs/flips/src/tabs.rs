@@ -40,10 +40,18 @@ pub fn render_tabs(props: &FlipsTabProps) -> Html {
     })
 }
 
+const PATTERNS_HINT: &str = "The outcome over all patterns with as many flipped bits as yours, including the check \
+    bits, and no erasures. A range is the 95 % confidence interval of 10,000 random patterns; \
+    all other figures are exact.";
+
 /// Renders each code's outcomes over all error patterns with the current number of flipped bits.
 fn patterns_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
     if config.is_long() {
-        return panel("ways", strings::PATTERNS, vec![hint(strings::ONLY_SHORT)]);
+        return panel(
+            "ways",
+            strings::PATTERNS,
+            vec![hint("Set the message length back to 64 bits to compare all five codes.")],
+        );
     }
     let line = |result: &CodeResult| {
         let rates =
@@ -57,8 +65,12 @@ fn patterns_tab(config: &FlipsConfig, all: &[CodeResult]) -> Html {
         "ways",
         strings::PATTERNS,
         vec![
-            hint(if has_rates { strings::PATTERNS_HINT } else { strings::NO_PATTERNS }),
-            table(strings::PATTERNS, &head(&strings::PATTERNS_HEAD), rows),
+            hint(if has_rates { PATTERNS_HINT } else { "Flip a bit to fill in this table." }),
+            table(
+                strings::PATTERNS,
+                &head(&["Code", "Check bits", "Corrected", "Detected only", "Missed or miscorrected"]),
+                rows,
+            ),
         ],
     )
 }

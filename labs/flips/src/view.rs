@@ -42,11 +42,13 @@ pub fn FlipsLab() -> Html {
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "flips simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["The message and the five codes", strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(config)),
         picture: frame::squared(svg),
         caption: frame::caption_of(dynamic_text(caption)),
-        play_prompt: config.is_long().then_some(strings::LONG_PROMPT),
+        play_prompt: config
+            .is_long()
+            .then_some("Change the length of the message, and see how many flipped bits a CRC is sure to detect."),
         controls: controls(&session),
         tabs: rest.render(&props),
         ..PageSlots::default()
@@ -95,7 +97,7 @@ fn restore_button(session: &Session<FlipsConfig>) -> Html {
         let session = session.clone();
         Callback::from(move |_| session.change(false, |config| config.flips = 0))
     };
-    html! { <p class="tools undo-flips">{ tool_button(strings::RESTORE, session.config.flips != 0, restore) }</p> }
+    html! { <p class="tools undo-flips">{ tool_button("Undo all flips", session.config.flips != 0, restore) }</p> }
 }
 
 /// Renders the button that leaves a long message, unless a question or an embed has set the length.
@@ -109,5 +111,5 @@ fn back_button(session: &Session<FlipsConfig>) -> Html {
         browser::focus_after_render(".undo-flips button".to_owned(), browser::focus);
     });
     let is_enabled = true;
-    html! { <p class="tools" hidden={is_hidden}>{ tool_button(strings::BACK_TO_CODES, is_enabled, shorten) }</p> }
+    html! { <p class="tools" hidden={is_hidden}>{ tool_button("Back to the five codes", is_enabled, shorten) }</p> }
 }

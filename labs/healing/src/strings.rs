@@ -1,38 +1,13 @@
-//! UI strings of the self-healing lab.
+//! The words that several files of the self-healing lab share.
 
-use faultline_lab_kit::goals::ConditionText;
 use faultline_lab_kit::settings::service_inputs::from_ms;
-use faultline_model::partitioning::placement::ring::node_label;
 use faultline_model::topics::kubernetes::closed_form::{recovery_s, replaced_s, rollout_limits, scale_up_s};
-use faultline_model::topics::kubernetes::{ActionRecord, EventKind, INCIDENT_S, Incident, Settings, Version};
+use faultline_model::topics::kubernetes::{EventKind, INCIDENT_S, Incident, Settings, Version};
 use faultline_platform::format::{duration_against, pluralise, seconds_rounded_down, with_percent_sign};
 use faultline_viz::verdicts::{VerdictLine, VerdictStatus};
 
 use super::run::{ClusterMoment, Run};
-use super::settings::presses::{PRESSES_MAX, PressLimit};
 use super::settings::seconds;
-
-pub const BUSY: &str = "Utilisation of each pod (%)";
-pub const INCIDENT: &str = "Incident after one minute";
-pub const LOAD_FACTOR: &str = "Load spike: multiple of the normal load";
-pub const VERSION: &str = "The new version";
-pub const SLOW: &str = "Duration of the database slowdown (s)";
-pub const NODES: &str = "Nodes";
-pub const PODS: &str = "Desired pods (replicas)";
-pub const LIMIT: &str = "CPU limit per pod (its request is 1)";
-pub const START: &str = "Pod start-up time (s)";
-pub const GRACE: &str = "Grace period for heartbeats (s)";
-pub const EARLY_DETECTION: &str = "Time saved by the timing of heartbeats and checks (s)";
-pub const TOLERATION: &str = "Toleration before eviction (s)";
-pub const READINESS: &str = "Readiness probe";
-pub const PROBE_DATABASE: &str = "Liveness probe queries the database";
-pub const PROBE: &str = "Liveness probe interval (s)";
-pub const FAILURES: &str = "Failed probes before a restart";
-pub const SURGE: &str = "Rolling update: maximum surge (%)";
-pub const UNAVAILABLE: &str = "Rolling update: maximum unavailable (%)";
-pub const TARGET: &str = "Autoscaler: target utilisation";
-pub const RUN: &str = "Length of the run (minutes)";
-pub const PRESSES: &str = "Presses on pods and nodes";
 
 pub const CLUSTER: &str = "Nodes and pods";
 pub const NODE_FAILURE: &str = "Node failure";
@@ -40,20 +15,9 @@ pub const PROBES: &str = "Probes";
 pub const CHANGES: &str = "Updates and autoscaling";
 pub const INCIDENT_PANEL: &str = "Incident";
 
-// Assumptions of the model, shown below the settings that they concern.
-pub const PROBES_HINT: &str = "The liveness probe has an initial delay that covers the start-up time. Without a delay \
-    or a startup probe, Kubernetes would keep restarting a pod that starts slowly.";
-pub const CHANGES_HINT: &str = "The autoscaler has a “behavior” section with the default policy: each step may double \
-    the pods or add four. Without that section, a step may double them or reach four in total.";
 /// Explains a run in which the only node fails.
 pub const ONLY_NODE_DOWN: &str = "The only node is down, so every request fails. Kubernetes evicts no pods while \
     every node is down.";
-
-pub const GUARANTEES: &str = "Guarantees";
-/// Summary of the Settings tab.
-pub const SETTINGS: &str = "Cluster · Probes";
-
-pub const RESULTS_HEAD: [&str; 3] = ["Measure", "This run", "Formula"];
 
 pub fn incident(incident: Option<Incident>) -> &'static str {
     let Some(incident) = incident else { return "None" };
@@ -66,25 +30,6 @@ pub fn incident(incident: Option<Incident>) -> &'static str {
     }
 }
 
-pub fn version(version: Version) -> &'static str {
-    match version {
-        Version::Good => "works",
-        Version::Slow => "needs twice the CPU per request",
-        Version::Broken => "never becomes ready",
-    }
-}
-
-pub fn target(target: Option<u8>) -> &'static str {
-    match target {
-        None => "no autoscaler",
-        Some(50) => "50 %",
-        Some(60) => "60 %",
-        Some(70) => "70 %",
-        Some(80) => "80 %",
-        Some(_) => "90 %",
-    }
-}
-
 /// Formats a share of the requests, given in thousandths. Only none or all of them round to 0 % or 100 %.
 pub fn failed_share(permille: u32) -> String {
     match permille {
@@ -94,21 +39,14 @@ pub fn failed_share(permille: u32) -> String {
     }
 }
 
-pub fn press_limit(limit: PressLimit) -> String {
-    match limit {
-        PressLimit::Count => format!("A run holds at most {PRESSES_MAX} presses. Undo one to make another."),
-        PressLimit::Length => "A run lasts at most an hour. Go back in time to press a pod or a node.".to_owned(),
-    }
-}
-
 // --- Verdicts and results
 
 /// Formats a downtime that a verdict compares with a limit.
-fn downtime_against(ms: u32, limit_s: u32) -> String {
+pub fn downtime_against(ms: u32, limit_s: u32) -> String {
     duration_against(from_ms(ms), seconds(limit_s), |time| seconds_rounded_down(time, 1))
 }
 
-fn after(after_s: Option<u32>) -> String {
+pub fn after(after_s: Option<u32>) -> String {
     match after_s {
         Some(0) => "always".to_owned(),
         Some(after_s) => format!("after {after_s}\u{a0}s"),
@@ -328,77 +266,7 @@ pub fn seconds_range([min, max]: [u32; 2]) -> String {
     if min == max { format!("{max}\u{a0}s") } else { format!("{min} to {max}\u{a0}s") }
 }
 
-/// Describes an event for the log.
-pub fn event(kind: &EventKind) -> String {
-    match *kind {
-        EventKind::Incident { incident: Incident::NodeFailure, node, .. } => {
-            format!("node {} fails and stops sending heartbeats", node_label(node.into()))
-        }
-        EventKind::Incident { incident: Incident::Load, times, .. } => format!("the load rises {times}-fold"),
-        EventKind::DatabaseRecovered => "the database recovers".to_owned(),
-        EventKind::NotReady { node } => {
-            format!("node {} is marked NotReady and receives no more requests", node_label(node.into()))
-        }
-        EventKind::Evicted { node, n } => {
-            format!("Kubernetes evicts {} from node {}", pods(n.into()), node_label(node.into()))
-        }
-        EventKind::Scaled { from, to, utilisation_percent } => {
-            format!(
-                "the autoscaler measures {utilisation_percent}\u{a0}% utilisation and scales from {from} to {to} pods"
-            )
-        }
-        EventKind::Created { n } => format!("Kubernetes schedules {}", pods(n.into())),
-        EventKind::Started { n } => format!("{} finished starting", pods(n.into())),
-        _ => kind.to_string(),
-    }
-}
-
-/// Describes a press for the log.
-pub fn action(record: &ActionRecord) -> String {
-    if record.has_effect { record.action.to_string() } else { format!("{}, which changes nothing", record.action) }
-}
-
 /// Formats a number of pods: `1 pod`, `3 pods`.
 pub fn pods(n: usize) -> String {
     pluralise(n, "pod")
-}
-
-// --- Challenge conditions
-
-pub fn goal_downtime(max: u32, now_ms: u32) -> ConditionText {
-    let now = downtime_against(now_ms, max);
-    match max {
-        0 if now_ms == 0 => "No request fails".into(),
-        0 => ConditionText::now("No request fails".to_owned(), format!("the failures equal {now} of downtime")),
-        _ => ConditionText::now(format!("No more requests fail than in {max} s of downtime"), now),
-    }
-}
-
-pub fn goal_healed(max: &str, now: Option<u32>) -> ConditionText {
-    let wanted = format!("All pods are back within {max} s");
-    ConditionText::now_state(wanted, after(now))
-}
-
-pub fn goal_answered(max: &str, now: Option<u32>) -> ConditionText {
-    ConditionText::now_state(format!("Requests stop failing within {max} s"), after(now))
-}
-
-pub fn goal_survivor_load(max: &str, now: Option<u32>) -> ConditionText {
-    let wanted = format!("Losing the fullest node loads the other pods to at most {max} %");
-    ConditionText::now_state(wanted, now.map_or("no pod is left".to_owned(), |load| format!("{load} %")))
-}
-
-pub fn goal_incident(required: Incident) -> String {
-    match required {
-        Incident::NodeFailure => "The node that fails holds at least one pod".to_owned(),
-        _ => format!("Incident: {}", incident(Some(required))),
-    }
-}
-
-pub fn goal_busy(min: &str) -> String {
-    format!("Utilisation before the incident: at least {min} %")
-}
-
-pub fn goal_load_factor(min: &str) -> String {
-    format!("The load rises at least {min}-fold")
 }

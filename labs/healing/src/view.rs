@@ -20,8 +20,8 @@ use super::picture::caption::{caption, working};
 use super::picture::pace::{Pace, use_running_timers};
 use super::picture::{Interaction, Picture};
 use super::run::Run;
+use super::settings::presses::{PRESSES_MAX, PressLimit};
 use super::settings::{AT, HealingConfig};
-use super::strings;
 use super::tabs::{self, HealingRun, HealingTabProps};
 
 static PAGE_SPEC: TimelinePageSpec<HealingConfig> =
@@ -65,7 +65,7 @@ pub fn HealingLab() -> Html {
     if interaction.presses.are_offered()
         && let Some(limit) = config.press_limit(playhead.at)
     {
-        caption = format!("{caption} {}", strings::press_limit(limit));
+        caption = format!("{caption} {}", press_limit(limit));
         interaction.presses = Presses::default();
     }
 
@@ -80,6 +80,13 @@ pub fn HealingLab() -> Html {
     };
     let spec = TimelinePageSpec { sidebar_keys: sidebar_keys(config.incident()), at: AT, ..PAGE_SPEC };
     page.view(&session, &spec, slots)
+}
+
+fn press_limit(limit: PressLimit) -> String {
+    match limit {
+        PressLimit::Count => format!("A run holds at most {PRESSES_MAX} presses. Undo one to make another."),
+        PressLimit::Length => "A run lasts at most an hour. Go back in time to press a pod or a node.".to_owned(),
+    }
 }
 
 fn interaction(session: &Session<HealingConfig>, playhead: &Playhead) -> Interaction {

@@ -96,10 +96,13 @@ pub fn notation(history: &History, separator: &str) -> Option<String> {
     (text.len() * 3 < limit || query::write(&[(HISTORY_KEY, history.to_text(";"))]).len() < limit).then_some(text)
 }
 
+const UNLINKABLE_WARNING: &str = "the history came from a file that does not fit a link, so open that file again";
+const LOOKS_LIKE_A_FILE: &str = "this looks like a log or a table; save it as a file, and choose “Open a history”";
+
 /// Parses the notation of a link or the text area.
 pub fn parse_history(text: &str) -> Result<History, String> {
     if text == UNLINKABLE {
-        return Err(strings::UNLINKABLE.to_owned());
+        return Err(UNLINKABLE_WARNING.to_owned());
     }
     let is_file = || {
         text.trim_start().starts_with(['{', '['])
@@ -107,8 +110,10 @@ pub fn parse_history(text: &str) -> Result<History, String> {
     };
     let history = text
         .parse::<History>()
-        .map_err(|error| if is_file() { strings::LOOKS_LIKE_A_FILE.to_owned() } else { error.message })?;
-    notation(&history, ";").map(|_| history).ok_or_else(|| strings::TOO_LONG_FOR_TEXT.to_owned())
+        .map_err(|error| if is_file() { LOOKS_LIKE_A_FILE.to_owned() } else { error.message })?;
+    notation(&history, ";")
+        .map(|_| history)
+        .ok_or_else(|| "text and links hold up to 200 operations; open a longer history as a file".to_owned())
 }
 
 impl Config for HistoryConfig {
@@ -137,7 +142,7 @@ impl Config for HistoryConfig {
             },
         ),
         row("model", strings::MODEL_LABEL, &ChoiceSetting { lens: lens!(model), choices: MODELS, name: Model::name }),
-        row("results", strings::VERDICTS_LABEL, &BoolSetting { lens: lens!(shows_verdicts), is_inverted: false }),
+        row("results", "Show the verdicts", &BoolSetting { lens: lens!(shows_verdicts), is_inverted: false }),
         // It has no control, because a problem replaces the lab's page.
         row("exam", "Problem number", &IntegerSetting { lens: lens!(exam), min: 0, max: NUMBER_MAX, stops: &[] }),
     ];
@@ -175,7 +180,7 @@ mod tests {
     #[test]
     fn a_pasted_file_is_pointed_to_the_opener() {
         for text in ["{:process 0, :type :invoke, :f :read}", "0\t:invoke\t:read\tnil", "client,op,value,start,end"] {
-            assert_eq!(parse_history(text).unwrap_err(), strings::LOOKS_LIKE_A_FILE);
+            assert_eq!(parse_history(text).unwrap_err(), LOOKS_LIKE_A_FILE);
         }
     }
 
@@ -190,6 +195,6 @@ mod tests {
         let query = |n_ops| HistoryConfig::of(long_history(1, n_ops, false), Model::Linearizable).to_query();
         assert_eq!(HistoryConfig::from_query(&query(LINK_OPS_MAX)).1, []);
         let (_, warnings) = HistoryConfig::from_query(&query(LINK_OPS_MAX + 1));
-        assert!(warnings[0].message.starts_with(strings::UNLINKABLE), "{warnings:?}");
+        assert!(warnings[0].message.starts_with(UNLINKABLE_WARNING), "{warnings:?}");
     }
 }

@@ -16,10 +16,10 @@ use yew::prelude::*;
 
 use super::edit::{self, Edited};
 use super::inspector::{OnEdit, add_buttons, inspector};
+use super::results;
 use super::settings::{HISTORY_KEY, HistoryConfig};
 use super::svg::{self, GRIP, Interaction, OP};
 use super::view_model::{Geometry, HistoryScene, Window, last_tick};
-use super::{results, strings};
 
 /// What the stage is drawn from.
 pub struct SheetProps {
@@ -139,6 +139,9 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     PageSlots { picture, caption, controls, selection, ..PageSlots::default() }
 }
 
+const KEYS: &str = "Left and right arrows move an operation; with Shift they move only its end. \
+    Up and down arrows change its client. Enter selects it, and then changes its value. Delete removes it.";
+
 /// Renders the history on its drag surface, with the overview and the models' verdicts.
 fn picture(props: &SheetProps, scene: &HistoryScene, editor: &Rc<Editor>) -> Html {
     let SheetProps { session, history, is_asking, is_narrow, .. } = props;
@@ -167,7 +170,7 @@ fn picture(props: &SheetProps, scene: &HistoryScene, editor: &Rc<Editor>) -> Htm
             { surface }
             <div class="history-details">{ overview }</div>
             { results::hierarchy(shown_models(session), scene.assessment, session.config.model, on_model) }
-            <p id="history-keys" hidden=true>{ strings::KEYS }</p>
+            <p id="history-keys" hidden=true>{ KEYS }</p>
         </div>
     }
 }

@@ -1,29 +1,17 @@
-//! UI text of the consistency models lab.
+//! The words that several files of the consistency models lab share.
 
 use faultline_model::analysis::consistency::{Assessment, Completion, Evidence, History, Model, Obstacle, Op, Verdict};
 
 use super::edit::is_editable;
 
-pub const VISUALISATION: &str = "The history and its verdicts";
 pub const CONTROLS: &str = "Story and definitions";
 pub const WITNESS: &str = "Witness or conflict";
 pub const DEFINITIONS: &str = "The six models";
-pub const SETTINGS: &str = "Show or hide verdicts";
-
 pub const HISTORY_LABEL: &str = "History as text";
-pub const HISTORY_HINT: &str = "Write W(x)1, R(x)0 or CAS(x)0>1. Add “!” if it failed, “?” if it timed out, and “@2..5” for its times. “init 5” sets the initial value.";
 pub const MODEL_LABEL: &str = "Consistency model";
-pub const VERDICTS_LABEL: &str = "Show the verdicts";
 
-pub const UNLINKABLE: &str = "the history came from a file that does not fit a link, so open that file again";
-pub const TOO_LONG_FOR_TEXT: &str = "text and links hold up to 200 operations; open a longer history as a file";
-pub const NO_NOTATION: &str = "This history cannot be shown as text or shared as a link. Share its file instead.";
-pub const NO_LINK: &str = "This history does not fit a link. Send its file instead.";
-pub const LOOKS_LIKE_A_FILE: &str = "this looks like a log or a table; save it as a file, and choose “Open a history”";
 const EQUAL_TIMES: &str = "Some operations have equal times. They are drawn one after another, but only each client’s \
                            own order is known.";
-pub const KEYS: &str = "Left and right arrows move an operation; with Shift they move only its end. Up and down arrows \
-                        change its client. Enter selects it, and then changes its value. Delete removes it.";
 
 /// A model's texts.
 pub struct ModelText {
@@ -136,13 +124,6 @@ pub fn completion(op: &Op) -> &'static str {
         Completion::Failed => "failed",
         Completion::TimedOut => "timed out",
     }
-}
-
-/// Describes an operation for a screen reader: `Ana: W(x)1, timed out, from 2 to 5`.
-pub fn describe(history: &History, op: &Op, label: &str) -> String {
-    let times = if history.is_timed { format!("from {} to {}", op.start, op.end) } else { String::new() };
-    let parts = [&format!("{}: {label}", history.clients[op.client]), completion(op), &times];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
 #[cfg(test)]

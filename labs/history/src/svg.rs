@@ -1,6 +1,6 @@
 //! Draws a history: a lane for each client, a bar for each operation, and the witness or the conflict on top.
 
-use faultline_model::analysis::consistency::{Completion, Evidence, Model, Op, OpKind, POINTS_PER_TICK};
+use faultline_model::analysis::consistency::{Completion, Evidence, History, Model, Op, OpKind, POINTS_PER_TICK};
 use faultline_platform::format::pluralise;
 use faultline_viz::description::description;
 use faultline_viz::shapes::{circle, label, path, rect, text};
@@ -70,9 +70,16 @@ fn describe_operations(scene: &HistoryScene, interaction: &Interaction) -> Strin
             OpKind::Write => format!("writes {} to {}", op.value, op.key),
             OpKind::Cas => format!("sets {} to {} if it is {}", op.key, op.value, op.expected),
         };
-        format!(" {}.", strings::describe(scene.history, op, &action))
+        format!(" {}.", describe_operation(scene.history, op, &action))
     };
     format!("A history of operations.{}", scene.shown.iter().map(describe).collect::<String>())
+}
+
+/// Describes an operation for a screen reader: `Ana: W(x)1, timed out, from 2 to 5`.
+fn describe_operation(history: &History, op: &Op, label: &str) -> String {
+    let times = if history.is_timed { format!("from {} to {}", op.start, op.end) } else { String::new() };
+    let parts = [&format!("{}: {label}", history.clients[op.client]), strings::completion(op), &times];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
 /// Shades the time between two operations whose real-time order is the conflict.
@@ -235,7 +242,7 @@ fn bar(scene: &HistoryScene, interaction: &Interaction, index: usize, row: usize
     let notches = if interaction.can_edit { bar.notches(&name) } else { String::new() };
     let grips = interaction.can_edit.then(|| bar.grips()).into_iter().flatten();
     let in_conflict = if role == "in-conflict" { ", part of the conflict" } else { "" };
-    let spoken_name = strings::describe(scene.history, op, &name) + in_conflict;
+    let spoken_name = describe_operation(scene.history, op, &name) + in_conflict;
     html! {
         <g key={index} {class} data-op={index.to_string()} tabindex="0" role="button" aria-label={spoken_name}
             aria-pressed={is_selected.to_string()}>

@@ -41,13 +41,15 @@ pub struct HistoryTabProps {
     pub can_go_back: bool,
 }
 
+const SETTINGS: &str = "Show or hide verdicts";
+
 static TABS: TabSet<HistoryTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |_| theory()),
         section(Tab::Theory, strings::DEFINITIONS, |_| definitions()),
         section(Tab::Working, "", working),
-        section(Tab::Settings, strings::SETTINGS, |props| {
-            panel("more-settings", strings::SETTINGS, vec![fields(&props.session, "many", &["results"])])
+        section(Tab::Settings, SETTINGS, |props| {
+            panel("more-settings", SETTINGS, vec![fields(&props.session, "many", &["results"])])
         }),
         optional_section(
             Tab::Settings,
@@ -69,7 +71,9 @@ fn working(props: &HistoryTabProps) -> Html {
 }
 
 pub fn render_tabs(props: &HistoryTabProps) -> Html {
-    let no_link = notation(&props.session.config.history, ";").is_none().then_some(strings::NO_LINK);
+    let no_link = notation(&props.session.config.history, ";")
+        .is_none()
+        .then_some("This history does not fit a link. Send its file instead.");
     props.layout.without_link(no_link).render_tabs(props, &TABS, &props.session.memo_key(), |props| {
         let config = &props.session.config;
         // A link without its history must not claim to replay it.
@@ -138,9 +142,14 @@ fn origin(config: &HistoryConfig, can_go_back: bool) -> Html {
     html! { <p class="hint">{ format!("A history from the lab “{}”. ", lab.title) }{ back }</p> }
 }
 
+const HISTORY_HINT: &str = "Write W(x)1, R(x)0 or CAS(x)0>1. Add “!” if it failed, “?” if it timed out, and “@2..5” \
+    for its times. “init 5” sets the initial value.";
+
 /// Renders the history as editable text.
 pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Html {
-    let Some(text) = notation(&session.config.history, "\n") else { return hint(strings::NO_NOTATION) };
+    let Some(text) = notation(&session.config.history, "\n") else {
+        return hint("This history cannot be shown as text or shared as a link. Share its file instead.");
+    };
 
     let editor = session.clone();
     let on_input = Callback::from(move |InputValue { text, is_gesture }| {
@@ -150,7 +159,7 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
         }
     });
     let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
-    let field = notation_field([strings::HISTORY_LABEL, strings::HISTORY_HINT], text, canonical, on_input);
+    let field = notation_field([strings::HISTORY_LABEL, HISTORY_HINT], text, canonical, on_input);
 
     html! { <>{ lockable(HISTORY_KEY, field) }{ times_button(session) }</> }
 }

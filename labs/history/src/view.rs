@@ -109,7 +109,7 @@ pub fn HistoryLab() -> Html {
     let play = if layout.mode == Mode::Play { rest.require().map(|rest| play_parts(rest, &props)) } else { None };
     let page = PageSlots {
         class: "history editor-lab simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["The history and its verdicts", strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&session.config)),
         picture,
         progress: search.unwrap_or_default(),

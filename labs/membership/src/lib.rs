@@ -35,7 +35,7 @@ lab_entry!(LAB, MembershipConfig, membership, membership_static);
 impl LabSpec for MembershipConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         hideable::TIMELINE,
-        ("beside", strings::CONTROLS),
+        ("beside", "Story and settings"),
         ("deeds-of-lab", labels::ACTIONS),
         ("stages", strings::STAGES),
         ("crowd", strings::LARGE_CLUSTER),

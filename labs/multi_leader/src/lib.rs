@@ -36,7 +36,7 @@ lab_entry!(LAB, MultiConfig, multi_leader, multi_leader_static);
 impl LabSpec for MultiConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         hideable::TIMELINE,
-        ("beside", strings::MAIN_CONTROLS),
+        ("beside", "Data centres and leaders"),
         ("deeds-of-lab", labels::ACTIONS),
         ("conflicts-of-leaders", strings::CONFLICTS_PANEL),
         ("far", strings::REMOTE_LEADER),

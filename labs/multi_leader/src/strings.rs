@@ -1,4 +1,4 @@
-//! UI strings and text report of the multi-leader lab.
+//! The words that several files of the multi-leader lab share, and its text report.
 
 use faultline_lab_kit::sim::client_stats::{ClientStats, Latencies};
 use faultline_lab_kit::sim::conflicts::Conflict;
@@ -6,101 +6,23 @@ use faultline_lab_kit::sim::strings::{self, duration};
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_model::protocols::version::VersionVector;
 use faultline_model::sim::history::{Operation, Value};
-use faultline_model::sim::scenario::ms;
-use faultline_model::sim::world::Routing;
 use faultline_model::units::ids::{Endpoint, OpId, ShortStr};
 use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 
 use super::run::{AcceptedWrite, LostWrite, MultiLeaderRun, PropagationStats, single_leader_stats, write_latencies};
-use super::settings::{MultiConfig, Workload};
+use super::settings::MultiConfig;
 
-pub const GAP: &str = "Time between writes";
-
-pub const MAIN_CONTROLS: &str = "Data centres and leaders";
-pub const SITES: &str = "Data centres";
-pub const FOLLOWERS: &str = "Followers in each data centre";
 pub const WAN_LATENCY: &str = "One-way delay between data centres, in ms";
-pub const WORKLOAD: &str = "Example";
-pub const CONFLICTS: &str = "Conflict resolution";
-pub const TOPOLOGY: &str = "Topology";
-pub const ROUTING: &str = "Clients send requests to";
-
-pub const WRITE: &str = "Write x";
-pub const ADD_BREAD: &str = "Add bread";
-pub const ADD_MILK: &str = "Add milk";
-pub const ADD_EGGS: &str = "Add eggs";
-pub const LIKE: &str = "Like";
-pub const CALL_NOON: &str = "Call it “noon”";
-pub const CALL_NIGHT: &str = "Call it “night”";
-
 pub const NETWORK: &str = "Network";
-pub const LATENCY: &str = "Latency inside a data centre";
-pub const LATENCY_HINT: &str =
-    "1ms, 2ms..8ms, exp 5ms. A message to another data centre also takes the delay set above.";
-pub const LOSS: &str = "Lost messages, in percent";
-pub const DUPLICATION: &str = "Duplicated messages, in percent";
-
 pub const CONFLICTS_PANEL: &str = "Conflicts";
-pub const CONFLICTS_HINT: &str = "A version vector counts, for each leader, the writes that a value builds on. Two versions are concurrent if each has a write that the other lacks.";
 pub const LOST: &str = "Writes lost to a later timestamp";
-pub const NOTHING_LOST: &str = "None.";
-
 pub const REMOTE_LEADER: &str = "Write latency: a local or a remote leader";
-pub const REMOTE_LEADER_HINT: &str = "The same requests run twice: with a leader in each data centre, and with one leader in the first. With one leader, the other data centres forward their writes to it. The formula holds if nothing fails.";
-pub const REMOTE_LEADER_COLUMNS: [&str; 3] = ["Write from", "Multi-leader", "Single-leader"];
 pub const NO_ANSWER: &str = "Requests without an answer";
-pub const LOST_WRITES: &str = "Acknowledged writes lost";
-pub const N_CONFLICTS: &str = "Conflicts";
-
 pub const TOPOLOGIES: &str = "Replication topologies";
-pub const TOPOLOGIES_HINT: &str = "The same requests run with each topology. An update overtakes if it builds on a write of another leader and arrives before it.";
-pub const TOPOLOGY_COLUMNS: [&str; 5] = ["Topology", "Updates", "Forwarded", "Overtook", "Converged"];
-pub const TWO_LEADERS_NOTE: &str = "With two leaders there is only one link, so all three topologies are the same.";
 pub const OUT_OF_ORDER: &str = "Updates that overtook";
-
 pub const MORE: &str = "Requests and leaders";
-pub const FINITE_ONLY: &str = "The live run always has two leaders and one number. A scenario can have carts, counters, followers and more data centres.";
-pub const AS_SCENARIO: &str = "Open the shopping cart";
 pub const COMPARING: &str = "Comparing version vectors";
-pub const COMPARING_RULE: &str = "Compare two vectors entry by entry. If only one is ahead anywhere, it replaces the other. If each is ahead somewhere, they are concurrent: a conflict.";
-pub const VERSION_A: &str = "Version A to compare";
-pub const VERSION_B: &str = "Version B to compare";
-
-pub const GOAL_CONVERGED: &str = "The replicas have converged at the end";
-pub const GOAL_ANY_CONFLICT: &str = "Two writes conflict";
-pub const GOAL_ANY_LOST: &str = "Last write wins discards a write";
-pub const GOAL_ANY_NEWER_LOST: &str = "An older write wins against a newer one";
-pub const GOAL_NONE_LOST: &str = "No write is discarded";
-pub const GOAL_ONE_VALUE: &str = "One value remains, with no siblings";
-pub const GOAL_CONFLICTS: &str = "Conflicts";
-pub const GOAL_NEWER_LOST: &str = "Writes lost to an older write";
-pub const GOAL_REFUSED: &str = "Failed requests";
-pub const GOAL_STEPS: &str = "Steps";
-pub const GOAL_VALUES: &str = "Values that a key ends up with";
-pub const GOAL_WRITE_MS: &str = "Slowest write, in milliseconds";
-pub const GOAL_WRITES: &str = "Writes";
-pub const GOAL_WRITERS: &str = "Data centres whose clients write the same key";
-
-/// Returns the label of a workload.
-pub fn workload(workload: Workload) -> &'static str {
-    match workload {
-        Workload::Register => "a value",
-        Workload::Cart => "a shopping cart",
-        Workload::Likes => "likes",
-        Workload::Text => "a title",
-    }
-}
-
-/// Returns the label of a workload's read button, and the key that it reads.
-pub fn read(kind: Workload) -> (&'static str, &'static str) {
-    match kind {
-        Workload::Register => ("Read x", "x"),
-        Workload::Cart => ("Read the cart", "cart"),
-        Workload::Likes => ("Read the likes", "likes"),
-        Workload::Text => ("Read the title", "title"),
-    }
-}
 
 /// Returns the label of a conflict-resolution strategy.
 pub fn conflicts(conflicts: Conflicts) -> &'static str {
@@ -117,14 +39,6 @@ pub fn topology(topology: Topology) -> &'static str {
         Topology::AllToAll => "all to all",
         Topology::Ring => "ring",
         Topology::Star => "star",
-    }
-}
-
-/// Returns the label of a request-routing policy.
-pub fn routing(routing: Routing) -> &'static str {
-    match routing {
-        Routing::Rotate => "each leader in turn",
-        _ => "the local leader, if it is up",
     }
 }
 
@@ -208,13 +122,6 @@ fn clock_skews(write: &[&AcceptedWrite]) -> String {
     sentence + "."
 }
 
-/// Formats propagation statistics as table cells.
-pub fn propagation_cells(stats: &PropagationStats) -> Vec<String> {
-    let PropagationStats { n_sent, n_forwarded, n_out_of_order, is_converged } = stats;
-    let converged = if *is_converged { "yes" } else { "no" };
-    vec![n_sent.to_string(), n_forwarded.to_string(), n_out_of_order.to_string(), converged.to_owned()]
-}
-
 /// Formats the outcome as plain text. Evidence in the content files is checked against this report.
 pub fn report(config: &MultiConfig, run: &MultiLeaderRun) -> String {
     let stats = &run.stats;
@@ -263,11 +170,6 @@ fn single_leader_lines(config: &MultiConfig, multi: &ClientStats) -> Vec<String>
     }
     lines.push(format!("With one leader, {NO_ANSWER}: {}", single.n_refused()));
     lines
-}
-
-/// Formats a closed-form latency.
-pub fn closed_form(time: Tick) -> String {
-    format!("formula: {} ms", ms(time))
 }
 
 #[cfg(test)]

@@ -40,7 +40,7 @@ impl LabSpec for OnceConfig {
         ("beside", strings::CONTROLS),
         ("happened", strings::EVENT_LOG),
         ("orders", strings::ORDERS),
-        ("chances", strings::REDELIVERY),
+        ("chances", "Redelivery rate"),
         hideable::PREDICTIONS,
         hideable::CHALLENGES,
         hideable::SHARE,

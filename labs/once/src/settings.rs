@@ -85,33 +85,29 @@ impl Config for OnceConfig {
         ),
         row(
             "tie",
-            strings::TRANSACTION_LABEL,
+            "In one transaction",
             &ChoiceSetting { lens: lens!(plan.transaction), choices: TRANSACTIONS, name: strings::transaction },
         ),
         row(
             "number",
-            strings::KEY_SCOPE_LABEL,
-            &ChoiceSetting { lens: lens!(plan.idempotency_key), choices: KEY_SCOPES, name: strings::key_scope },
+            "Idempotency key",
+            &ChoiceSetting { lens: lens!(plan.idempotency_key), choices: KEY_SCOPES, name: key_scope },
         ),
         row(
             "error",
-            strings::ERROR_LABEL,
-            &ChoiceSetting { lens: lens!(plan.first_try), choices: FIRST_TRIES, name: strings::first_try },
+            "The first charge",
+            &ChoiceSetting { lens: lens!(plan.first_try), choices: FIRST_TRIES, name: first_try },
         ),
         row(
             "wait",
-            strings::VISIBILITY_TIMEOUT_LABEL,
+            "Visibility timeout: wait for an ack",
             &DurationSetting { lens: lens!(plan.visibility_timeout), min: Tick::SECOND, max: VISIBILITY_TIMEOUT_MAX },
         )
-        .hint(strings::VISIBILITY_TIMEOUT_HINT),
-        row(
-            "work",
-            strings::WORK_LABEL,
-            &DurationSetting { lens: lens!(plan.work), min: Tick::ZERO, max: Tick::MINUTE },
-        ),
+        .hint("In Amazon SQS, the default is 30\u{a0}s and the maximum is 12\u{a0}h."),
+        row("work", "Time per charge", &DurationSetting { lens: lens!(plan.work), min: Tick::ZERO, max: Tick::MINUTE }),
         row(
             "keep",
-            strings::RETENTION_LABEL,
+            "Keys expire after",
             &TextSetting {
                 lens: lens!(plan.ttl),
                 parse: parse_retention,
@@ -119,15 +115,36 @@ impl Config for OnceConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::RETENTION_HINT),
-        row("tries", strings::TRIES_LABEL, &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 }),
+        .hint("A duration, or “forever”. Stripe keeps idempotency keys for at least 24 h."),
+        row(
+            "tries",
+            "Deliveries before dead-lettering",
+            &SliderSetting { lens: lens!(plan.tries_max), min: 1, max: |_| 20 },
+        ),
         row("crashes", strings::CRASHES_LABEL, &SliderSetting { lens: lens!(plan.crashes), min: 0, max: |_| 20 }),
-        row("loss", strings::LOSS_LABEL, &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 })
-            .link_only("chances"),
-        row("row", strings::ROW_LABEL, &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
+        row("loss", "Message loss (%)", &SliderSetting { lens: lens!(loss), min: 0, max: |_| 30 }).link_only("chances"),
+        row("row", "Crash before step number (0: no crash)", &SliderSetting { lens: lens!(row), min: 0, max: |_| 3 }),
     ];
 
     fingerprint_field!(trace);
+}
+
+/// Names the scope of an idempotency key.
+fn key_scope(key_scope: KeyScope) -> &'static str {
+    match key_scope {
+        KeyScope::Payment => "one per payment",
+        KeyScope::Try => "a new one per delivery",
+        KeyScope::Nothing => "none",
+    }
+}
+
+/// Describes the outcome of the first payment attempt.
+fn first_try(first: FirstTry) -> &'static str {
+    match first {
+        FirstTry::Works => "succeeds",
+        FirstTry::FailsAndIsNoted => "fails, and the error is stored",
+        FirstTry::Fails => "fails, and nothing is stored",
+    }
 }
 
 fn parse_order(text: &str) -> Result<[Step; 3], String> {

@@ -1,53 +1,12 @@
-//! UI strings of the delivery semantics lab.
+//! The words that several files of the delivery semantics lab share.
 
-use faultline_model::topics::delivery_semantics::{
-    self, DeliveryEventKind, DeliveryRun, Event, FirstTry, KeyScope, Plan, Step, table,
-};
+use faultline_model::topics::delivery_semantics::{self, DeliveryEventKind, DeliveryRun, Event, Plan, Step, table};
 
-pub const VISUALISATION: &str = "The queue, its consumers and the crash";
 pub const CONTROLS: &str = "Story and controls";
 pub const EVENT_LOG: &str = "Event log";
-pub const EVENT_LOG_HINT: &str = "Choose a crash point here or in the picture.";
 pub const ORDERS: &str = "All orderings";
-pub const ORDERS_HINT: &str = "How many times Ana is charged in the worst case, for each ordering of the steps (rows) and each \
-    transaction (columns), with your other settings.";
-pub const REDELIVERY: &str = "Redelivery rate";
-pub const DELIVERIES: &str = "Mean deliveries per message";
-pub const SETTINGS: &str = "Keys and timeouts";
-pub const GUARANTEES: &str = "Guarantees";
-
 pub const ORDER_LABEL: &str = "Order of the steps";
-pub const TRANSACTION_LABEL: &str = "In one transaction";
-pub const KEY_SCOPE_LABEL: &str = "Idempotency key";
-pub const ERROR_LABEL: &str = "The first charge";
-pub const VISIBILITY_TIMEOUT_LABEL: &str = "Visibility timeout: wait for an ack";
-pub const VISIBILITY_TIMEOUT_HINT: &str = "In Amazon SQS, the default is 30\u{a0}s and the maximum is 12\u{a0}h.";
-pub const WORK_LABEL: &str = "Time per charge";
-pub const RETENTION_LABEL: &str = "Keys expire after";
-pub const RETENTION_HINT: &str = "A duration, or “forever”. Stripe keeps idempotency keys for at least 24 h.";
-pub const TRIES_LABEL: &str = "Deliveries before dead-lettering";
 pub const CRASHES_LABEL: &str = "Consumers that crash";
-pub const ROW_LABEL: &str = "Crash before step number (0: no crash)";
-pub const LOSS_LABEL: &str = "Message loss (%)";
-
-pub const AT_MOST_ONCE: &str = "Charged at most once: Ana never pays twice";
-pub const AT_LEAST_ONCE: &str = "Charged at least once: no payment is lost";
-
-/// The caption while a question is open.
-pub const ASKING: &str = "The queue delivers Ana’s payment to consumer A, which takes these steps in order.";
-/// The label of the time that the message spends in the queue.
-pub const KEPT: &str = "message kept until an ack";
-pub const KEPT_SHORT: &str = "kept until ack";
-
-pub const MAIN_IDEA: &str = "Exactly-once is at-least-once delivery plus an idempotent consumer";
-pub const MAIN_IDEA_TEXT: [&str; 2] = [
-    "A [queue](term:message-queue) that gets no ack cannot tell whether the work was done. If it redelivers, delivery is \
-     [at-least-once](term:at-least-once). If it does not, delivery is [at-most-once](term:at-most-once).",
-    "So redeliver, and make duplicates harmless. Here A stores an [idempotency key](term:idempotency-key) in the same \
-     *transaction* as the charge, and then crashes. B finds the key and only acknowledges.",
-];
-pub const MAIN_IDEA_NOTE: &str =
-    "This works only if every delivery has the same key, and the key is kept until the last redelivery.";
 
 /// Names the steps that form a transaction.
 pub fn transaction(steps: Option<[Step; 2]>) -> &'static str {
@@ -56,24 +15,6 @@ pub fn transaction(steps: Option<[Step; 2]>) -> &'static str {
         Some([Step::Pay, Step::Note]) => "charge + store key",
         Some([Step::Pay, _]) => "charge + ack",
         Some(_) => "store key + ack",
-    }
-}
-
-/// Names the scope of an idempotency key.
-pub fn key_scope(key_scope: KeyScope) -> &'static str {
-    match key_scope {
-        KeyScope::Payment => "one per payment",
-        KeyScope::Try => "a new one per delivery",
-        KeyScope::Nothing => "none",
-    }
-}
-
-/// Describes the outcome of the first payment attempt.
-pub fn first_try(first: FirstTry) -> &'static str {
-    match first {
-        FirstTry::Works => "succeeds",
-        FirstTry::FailsAndIsNoted => "fails, and the error is stored",
-        FirstTry::Fails => "fails, and nothing is stored",
     }
 }
 
@@ -116,32 +57,13 @@ pub fn line(plan: &Plan, run: &DeliveryRun) -> String {
     format!("{}: {}", crash_point(plan, run.crash), charged(run.n_paid))
 }
 
-/// Describes the picture for screen readers: its events, and the outcome of `run` unless a question hides it.
-pub fn describe(plan: &Plan, events: &[Event], run: Option<&DeliveryRun>) -> String {
-    let events: Vec<String> = events.iter().map(|it| event(plan, it)).collect();
-    let outcome = run.map_or("The outcome is hidden".to_owned(), |run| format!("Ana is {}", charged(run.n_paid)));
-    format!("A queue, its consumers and their database. {} {outcome}.", events.join(" "))
-}
-
-/// Names the idempotency key of the delivery with this index.
-pub fn key(scope: KeyScope, delivery: u8) -> String {
-    format!("key {}", if scope == KeyScope::Try { delivery + 1 } else { 1 })
-}
-
-/// Sums up the consumers between the first and the one with the index `last`, if there are any.
-pub fn consumers_between(last: u8, n_charges: u8) -> String {
-    let names = match last {
-        0 | 1 => return String::new(),
-        2 => server(1).to_string(),
-        _ => format!("{} to {}", server(1), server(last - 1)),
-    };
-    format!("Not drawn: {names}, with {n_charges} charge{}", if n_charges == 1 { "" } else { "s" })
-}
-
 /// Returns the two guarantees, at-most-once and at-least-once, each with the runs that violate it.
 pub fn guarantees(runs: &[DeliveryRun]) -> [(&'static str, Vec<&DeliveryRun>); 2] {
     let violations = |violates: fn(u8) -> bool| runs.iter().filter(|run| violates(run.n_paid)).collect();
-    [(AT_MOST_ONCE, violations(|n| n > 1)), (AT_LEAST_ONCE, violations(|n| n == 0))]
+    [
+        ("Charged at most once: Ana never pays twice", violations(|n| n > 1)),
+        ("Charged at least once: no payment is lost", violations(|n| n == 0)),
+    ]
 }
 
 /// Formats the worst outcomes among the runs: `once`, `twice`, `never or twice`.
@@ -194,11 +116,6 @@ pub fn event_code(kind: DeliveryEventKind) -> u64 {
     }
 }
 
-/// Returns a run's event log as (time, sentence).
-pub fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
-    run.events.iter().map(|it| (it.at.to_string(), event(plan, it))).collect()
-}
-
 /// Formats the worst outcome of a crash under the given step order and transaction.
 pub fn worst_of(plan: &Plan, order: [Step; 3], transaction: Option<[Step; 2]>) -> String {
     worst(&table(&Plan { order, transaction, crashes: plan.crashes.max(1), ..*plan }))
@@ -209,33 +126,7 @@ pub fn n_safe_orders(plan: &Plan) -> usize {
     delivery_semantics::ORDERS.into_iter().filter(|order| worst_of(plan, *order, None) == paid(1)).count()
 }
 
-/// Says how many orderings need no transaction.
-pub fn safe_orders(plan: &Plan) -> String {
-    format!("Without a transaction, {} of the 6 orderings always charge exactly once.", n_safe_orders(plan))
-}
-
 /// Formats a number of charges as a predicate: `never charged`, `charged twice`.
 pub fn charged(n: u8) -> String {
     if n == 0 { "never charged".to_owned() } else { format!("charged {}", paid(n)) }
-}
-
-/// Describes the challenge condition that every run charges `n` times.
-pub fn goal_always(n: u8) -> String {
-    format!("Ana is charged {} at every crash point", paid(n))
-}
-
-pub fn goal_sometimes(n: u8) -> String {
-    format!("At some crash point, Ana is {}", charged(n))
-}
-
-pub fn goal_crashes(n: u8) -> String {
-    if n == 1 { "Exactly one consumer crashes".to_owned() } else { format!("{CRASHES_LABEL}: {n}") }
-}
-
-pub fn goal_last(step: &str) -> String {
-    format!("The last step is “{step}”")
-}
-
-pub fn goal_not_transaction(steps: &str) -> String {
-    format!("The transaction is not “{steps}”")
 }

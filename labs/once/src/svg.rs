@@ -167,11 +167,11 @@ impl Frame {
         let note = if self.is_upright {
             html! {
                 <g transform={format!("translate({} {}) rotate(90)", x - 24, y + 16)}>
-                    { text("start doubt haloed", [0, 0], SMALL, strings::KEPT_SHORT) }
+                    { text("start doubt haloed", [0, 0], SMALL, "kept until ack") }
                 </g>
             }
         } else {
-            text("start doubt haloed", [x - 13, outer_y + 2], SMALL, strings::KEPT)
+            text("start doubt haloed", [x - 13, outer_y + 2], SMALL, "message kept until an ack")
         };
         html! {
             <g>

@@ -32,13 +32,16 @@ pub struct OnceTabProps {
     pub layout: LabLayout,
 }
 
+const GUARANTEES: &str = "Guarantees";
+const SETTINGS: &str = "Keys and timeouts";
+
 static TABS: TabSet<OnceTabProps> = TabSet {
     sections: &[
-        section(Tab::Run, strings::GUARANTEES, guarantees_tab),
+        section(Tab::Run, GUARANTEES, guarantees_tab),
         section(Tab::Run, strings::EVENT_LOG, event_log_tab),
         section(Tab::Theory, MAIN_IDEA, |props| main_idea_tab(props.layout.viewport.is_narrow)),
         section(Tab::Theory, strings::ORDERS, |props| orders_tab(&props.session.config.plan)),
-        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
+        section(Tab::Settings, SETTINGS, |props| settings_tab(&props.session)),
         optional_section(
             Tab::Settings,
             ADVANCED,
@@ -57,16 +60,25 @@ pub fn render_tabs(props: &OnceTabProps) -> Html {
     })
 }
 
+const MAIN_IDEA_TEXT: [&str; 2] = [
+    "A [queue](term:message-queue) that gets no ack cannot tell whether the work was done. If it redelivers, delivery \
+     is [at-least-once](term:at-least-once). If it does not, delivery is [at-most-once](term:at-most-once).",
+    "So redeliver, and make duplicates harmless. Here A stores an [idempotency key](term:idempotency-key) in the same \
+     *transaction* as the charge, and then crashes. B finds the key and only acknowledges.",
+];
+const MAIN_IDEA_NOTE: &str =
+    "This works only if every delivery has the same key, and the key is kept until the last redelivery.";
+
 /// Renders the run in which an idempotent consumer skips a duplicate.
 fn main_idea_tab(is_narrow: bool) -> Html {
     let mut config = OnceConfig { row: 2, ..OnceConfig::default() };
     config.plan.transaction = Some([Step::Pay, Step::Note]);
     main_idea(Chapter {
         part: "",
-        title: strings::MAIN_IDEA,
-        paragraphs: strings::MAIN_IDEA_TEXT.map(str::to_owned).into(),
+        title: "Exactly-once is at-least-once delivery plus an idempotent consumer",
+        paragraphs: MAIN_IDEA_TEXT.map(str::to_owned).into(),
         figure: svg::render(&PictureVm::new(&config, &runs_of(&config.plan), Reveal::Everything), is_narrow, None),
-        note: dynamic_text(strings::MAIN_IDEA_NOTE),
+        note: dynamic_text(MAIN_IDEA_NOTE),
     })
 }
 
@@ -79,7 +91,7 @@ fn guarantees_tab(props: &OnceTabProps) -> Html {
         strings::line(&plan, run) + if is_parked { ", until someone takes it from the dead-letter queue" } else { "" }
     };
     let all = strings::guarantees(&runs).map(|(name, violations)| (name, violations.first().map(describe)));
-    panel("guarantees", strings::GUARANTEES, vec![guarantee_list(all)])
+    panel("guarantees", GUARANTEES, vec![guarantee_list(all)])
 }
 
 /// Renders a button for each run, and the event log of the selected one.
@@ -98,16 +110,21 @@ fn event_log_tab(props: &OnceTabProps) -> Html {
     let line = |(at, (when, sentence)): (usize, (String, String))| {
         html! { <li key={at}><span class="when">{ dynamic_text(when) }</span><span>{ dynamic_text(sentence) }</span></li> }
     };
-    let lines = strings::run_lines(plan, selected);
+    let lines = run_lines(plan, selected);
     panel(
         "happened",
         strings::EVENT_LOG,
         vec![
-            hint(strings::EVENT_LOG_HINT),
+            hint("Choose a crash point here or in the picture."),
             html! { <ul class="presets">{ for runs.iter().enumerate().map(button) }</ul> },
             html! { <ol class="run-told" data-announce="">{ for lines.into_iter().enumerate().map(line) }</ol> },
         ],
     )
+}
+
+/// Returns a run's event log as (time, sentence).
+fn run_lines(plan: &Plan, run: &DeliveryRun) -> Vec<(String, String)> {
+    run.events.iter().map(|it| (it.at.to_string(), strings::event(plan, it))).collect()
 }
 
 /// Renders the worst outcome of every combination of step order and transaction.
@@ -123,20 +140,28 @@ fn orders_tab(plan: &Plan) -> Html {
         "orders",
         strings::ORDERS,
         vec![
-            hint(strings::ORDERS_HINT),
+            hint(
+                "How many times Ana is charged in the worst case, for each ordering of the steps (rows) and each \
+                 transaction (columns), with your other settings.",
+            ),
             table(strings::ORDERS, &head(&columns), ORDERS.into_iter().map(line).collect()),
-            paragraph(strings::safe_orders(plan)),
+            paragraph(safe_orders(plan)),
         ],
     )
 }
 
+/// Says how many orderings need no transaction.
+fn safe_orders(plan: &Plan) -> String {
+    format!("Without a transaction, {} of the 6 orderings always charge exactly once.", strings::n_safe_orders(plan))
+}
+
 fn settings_tab(session: &Session<OnceConfig>) -> Html {
     let keys = ["number", "error", "wait", "work", "keep", "tries"];
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &keys)])
+    panel("more-settings", SETTINGS, vec![fields(session, "many", &keys)])
 }
 
 /// Renders the effect of a link's message loss, which the picture does not show.
 fn redeliveries(config: &OnceConfig) -> Html {
-    let text = format!("{}: {}.", strings::DELIVERIES, fixed(deliveries(config.loss), 3));
+    let text = format!("Mean deliveries per message: {}.", fixed(deliveries(config.loss), 3));
     html! { <p class="chances" data-announce="">{ dynamic_text(text) }</p> }
 }

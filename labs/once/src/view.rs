@@ -35,13 +35,15 @@ pub fn OnceLab() -> Html {
     let picture = use_picture(&session, &vm, reveal, layout.viewport.is_narrow);
     let caption = match reveal {
         Reveal::Everything => caption(&config.plan, &runs, config.selected_run(&runs)),
-        Reveal::UpToCrash | Reveal::PlanOnly => strings::ASKING.to_owned(),
+        Reveal::UpToCrash | Reveal::PlanOnly => "The queue delivers Ana’s payment to consumer A, which takes these \
+            steps in order."
+            .to_owned(),
     };
 
     let props = OnceTabProps { session: session.clone(), runs: runs.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "once simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["The queue, its consumers and the crash", strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&runs)),
         picture,
         caption: frame::caption(&caption),

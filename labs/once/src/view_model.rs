@@ -127,7 +127,7 @@ impl PictureVm {
         PictureVm {
             first: consumer(plan, events, 0),
             last: (last_consumer > 0).then(|| consumer(plan, events, last_consumer)),
-            note: strings::consumers_between(last_consumer, n_charges_between as u8),
+            note: consumers_between(last_consumer, n_charges_between as u8),
             // Only single steps precede it, so the indices of unit and step agree.
             transaction: plan.units().iter().position(|unit| unit.len() > 1),
             visibility_timeout: plan.visibility_timeout.to_string(),
@@ -135,9 +135,27 @@ impl PictureVm {
             n_paid: shows_outcome.then_some(run.n_paid),
             chosen,
             points,
-            description: strings::describe(plan, events, shows_outcome.then_some(run)),
+            description: describe(plan, events, shows_outcome.then_some(run)),
         }
     }
+}
+
+/// Sums up the consumers between the first and the one with the index `last`, if there are any.
+fn consumers_between(last: u8, n_charges: u8) -> String {
+    let names = match last {
+        0 | 1 => return String::new(),
+        2 => strings::server(1).to_string(),
+        _ => format!("{} to {}", strings::server(1), strings::server(last - 1)),
+    };
+    format!("Not drawn: {names}, with {n_charges} charge{}", if n_charges == 1 { "" } else { "s" })
+}
+
+/// Describes the picture for screen readers: its events, and the outcome of `run` unless a question hides it.
+fn describe(plan: &Plan, events: &[Event], run: Option<&DeliveryRun>) -> String {
+    let events: Vec<String> = events.iter().map(|it| strings::event(plan, it)).collect();
+    let outcome =
+        run.map_or("The outcome is hidden".to_owned(), |run| format!("Ana is {}", strings::charged(run.n_paid)));
+    format!("A queue, its consumers and their database. {} {outcome}.", events.join(" "))
 }
 
 /// Returns the events of a run that the picture may show. They always include the first delivery.
@@ -254,7 +272,7 @@ impl Delivery<'_> {
 
     fn record(&self) -> Option<String> {
         if self.has(Kind::Did(Step::Note)) {
-            return Some(strings::key(self.plan.idempotency_key, self.index));
+            return Some(key_text(self.plan.idempotency_key, self.index));
         }
 
         let stores_errors =
@@ -267,6 +285,11 @@ impl Delivery<'_> {
         let ack = self.position(self.index, Kind::Did(Step::Ack));
         redelivery.zip(ack).is_some_and(|(redelivery, ack)| ack > redelivery)
     }
+}
+
+/// Names the idempotency key of the delivery with this index.
+fn key_text(scope: KeyScope, delivery: u8) -> String {
+    format!("key {}", if scope == KeyScope::Try { delivery + 1 } else { 1 })
 }
 
 #[cfg(test)]

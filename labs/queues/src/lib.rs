@@ -46,7 +46,7 @@ lab_entry!(LAB, QueuesConfig, queues, queues_static);
 impl LabSpec for QueuesConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         ("beside", strings::BESIDE),
-        ("by-load", strings::BY_LOAD),
+        ("by-load", "Mean wait by utilisation"),
         ("times", strings::TIMES),
         ("presence", strings::QUEUE_LENGTH),
         ("ways", strings::ARRANGEMENTS),

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use faultline_model::topics::queueing::Request;
+use faultline_model::topics::queueing::{Request, ServiceTimeDist, Setup};
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::{self, with_percent_sign};
 use faultline_viz::shapes::{self, SMALL, Tone, path, picture_size, rounded_rect, stroke, text};
@@ -198,7 +198,7 @@ impl Strip<'_> {
 
     fn description(&self) -> String {
         let run = self.run;
-        let setting = format!("{} at {} utilisation", strings::queue_kind(&run.setup), self.utilisation());
+        let setting = format!("{} at {} utilisation", queue_kind(&run.setup), self.utilisation());
         if !self.is_finished() {
             format!("{setting}, before its result is shown.")
         } else if run.is_stable() {
@@ -233,13 +233,13 @@ impl Strip<'_> {
         let is_bad = !run.is_stable() || run.mean_wait > wait_limit(run.setup.service);
         let class = if is_finished && is_bad { "end red" } else { "end" };
         let wait = if is_finished { strings::mean_wait(run) } else { "?".to_owned() };
-        let response = if is_finished { strings::response_times(run) } else { String::new() };
+        let response = if is_finished { response_times(run) } else { String::new() };
         html! {
             <g>
                 { text("start", [6, y], title_size, format!("{} utilisation", self.utilisation())) }
                 { text(class, [right, y], title_size, format!("mean wait: {wait}")) }
                 if self.has_details {
-                    { text("start soft", [6, y + 16], SMALL, strings::queue_kind(&run.setup)) }
+                    { text("start soft", [6, y + 16], SMALL, queue_kind(&run.setup)) }
                     { text("end soft", [right, y + 16], SMALL, response) }
                 }
             </g>
@@ -369,6 +369,25 @@ impl Strip<'_> {
             </g>
         }
     }
+}
+
+/// Names the kind of queue, in Kendall's notation where that applies.
+fn queue_kind(setup: &Setup) -> String {
+    let service = match setup.service_time_distribution {
+        ServiceTimeDist::Deterministic => 'D',
+        ServiceTimeDist::Exponential => 'M',
+        ServiceTimeDist::Hyperexponential => 'G',
+    };
+    match setup.n_queues {
+        1 if setup.slowness == 1 => format!("M/{service}/{}", setup.n_servers),
+        n => format::pluralise(n.into(), "queue"),
+    }
+}
+
+/// Formats the mean and the p99 of the response time. An unstable queue has neither.
+fn response_times(run: &QueuesRun) -> String {
+    let [mean, p99] = [run.mean.value, run.p99().0 as f64].map(format::response_time);
+    if run.is_stable() { format!("mean response time: {mean}, p99: {p99}") } else { String::new() }
 }
 
 /// Returns the path of a horizontal band.

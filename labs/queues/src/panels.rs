@@ -2,18 +2,20 @@
 
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::page_state::session::Session;
+use faultline_model::statistics::probability::Probability;
+use faultline_model::topics::estimates::slowest_of;
+use faultline_model::topics::queueing::formulas::median_of_slowest_ppm;
 use faultline_model::topics::queueing::{SERVERS_MAX, Workload};
-use faultline_model::topics::throughput::scaled;
+use faultline_model::topics::throughput::{best_number, scaled};
 use faultline_model::units::decimal::Decimal;
 use faultline_model::units::tick::Tick;
-use faultline_platform::format;
-use faultline_platform::format::time_in_ms;
+use faultline_platform::format::{self, fixed, format_thousands, time_in_ms};
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{client_only, hint, panel, paragraph, status};
 use faultline_viz::chart::{Axis, Chart, Series, chart};
 use yew::prelude::*;
 
-use super::run::QueuesRun;
+use super::run::{P99, QueuesRun};
 use super::settings::QueuesConfig;
 use super::strings;
 
@@ -29,23 +31,41 @@ fn series(name: &str, points: Vec<(f64, f64)>) -> Series {
     Series { name: name.to_owned(), points, band: Vec::new() }
 }
 
+const TIMES_UNBOUNDED: &str =
+    "The queue grows without bound, and so does every percentile. Lower the utilisation to see them.";
+
 /// Renders the distribution of response times, as percentiles and as a tail plot.
 pub fn latency_distribution(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     if !run.is_stable() {
-        return panel("times", strings::TIMES, vec![paragraph(strings::TIMES_UNBOUNDED)]);
+        return panel("times", strings::TIMES, vec![paragraph(TIMES_UNBOUNDED)]);
     }
 
-    let fan_out = paragraph(strings::fan_out_summary(config, run));
+    let fan_out = paragraph(fan_out_summary(config, run));
     panel("times", strings::TIMES, vec![percentile_table(run), fan_out, tail_plot(config, run, is_narrow)])
 }
 
+/// Describes the tail-latency amplification of a page that fans out to several requests.
+fn fan_out_summary(config: &QueuesConfig, run: &QueuesRun) -> String {
+    let calls = u32::from(config.fan_out);
+    format!(
+        "If a web page has a fan-out of {}, then {} % of pages include a request that is slower than the p99. \
+         The median page takes {}.",
+        format_thousands(calls.into()),
+        slowest_of(Probability::from_up(0.01), calls).percent(),
+        time_in_ms(run.outcome.times.quantile(median_of_slowest_ppm(calls))),
+    )
+}
+
+/// The listed percentiles, as (quantile in millionths, label).
+const PERCENTILES: [(u32, &str); 4] = [(500_000, "p50 (median)"), (950_000, "p95"), (P99, "p99"), (999_000, "p99.9")];
+
 fn percentile_table(run: &QueuesRun) -> Html {
-    let rows = strings::PERCENTILES.map(|(ppm, name)| {
+    let rows = PERCENTILES.map(|(ppm, name)| {
         let simulated = time_in_ms(run.outcome.times.quantile(ppm));
         let exact = run.closed_form.as_ref().ok().and_then(|closed| closed.quantile(ppm));
         row(name, vec![simulated, exact.map_or_else(strings::no_formula, time_in_ms)])
     });
-    table(strings::TIMES, &head(&strings::TIMES_COLUMNS), rows.to_vec())
+    table(strings::TIMES, &head(&["Percentile", "Simulated", "Formula"]), rows.to_vec())
 }
 
 /// Renders the share of requests that take longer than each time, up to the p99.9.
@@ -59,19 +79,21 @@ fn tail_plot(config: &QueuesConfig, run: &QueuesRun, is_narrow: bool) -> Html {
     let exact: Option<Vec<(f64, f64)>> =
         samples().map(|time| Some(point(time, closed?.tail_probability(time)?))).collect();
     let simulated = samples().map(|time| point(time, f64::from(times.slower_ppm(time)) / 1e6)).collect();
-    let exact = exact.map(|points| series(strings::FORMULA, points));
+    let exact = exact.map(|points| series("formula", points));
 
     let last_ms = last as f64 / MS;
     chart(&Chart {
         description: strings::outcome(run),
-        x: axis(strings::TIMES_X, last_ms, 0),
-        y: axis(strings::TIMES_Y, 100.0, 2),
-        series: exact.into_iter().chain([series(strings::SIMULATED, simulated)]).collect(),
+        x: axis("Response time, ms", last_ms, 0),
+        y: axis("Requests that take longer, %", 100.0, 2),
+        series: exact.into_iter().chain([series("simulated", simulated)]).collect(),
         markers: Vec::new(),
         cursor: Some(config.slo.0 as f64 / MS).filter(|slo| *slo <= last_ms),
         is_narrow,
     })
 }
+
+const QUEUE_LENGTH_Y: &str = "Requests in the system";
 
 /// Renders the number of requests in the system over time.
 pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
@@ -80,9 +102,9 @@ pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
     let y_max = points.iter().map(|(_, n)| *n).fold(1.0, f64::max);
     let spec = Chart {
         description: strings::stability_sentence(run),
-        x: axis(strings::QUEUE_LENGTH_X, points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
-        y: axis(strings::QUEUE_LENGTH_Y, y_max, 0),
-        series: vec![series(strings::QUEUE_LENGTH_Y, points)],
+        x: axis("Time, s", points.last().map_or(1.0, |(at, _)| *at).max(0.001), 1),
+        y: axis(QUEUE_LENGTH_Y, y_max, 0),
+        series: vec![series(QUEUE_LENGTH_Y, points)],
         markers: Vec::new(),
         cursor: None,
         is_narrow,
@@ -90,7 +112,11 @@ pub fn queue_length(run: &QueuesRun, is_narrow: bool) -> Html {
     panel(
         "presence",
         strings::QUEUE_LENGTH,
-        vec![status(strings::stability_sentence(run)), chart(&spec), hint(strings::QUEUE_LENGTH_HINT)],
+        vec![
+            status(strings::stability_sentence(run)),
+            chart(&spec),
+            hint("The first 10 % of the requests are a warm-up and are not counted."),
+        ],
     )
 }
 
@@ -103,14 +129,20 @@ pub fn arrangements(workload: &Workload) -> Html {
     let rows =
         strings::arrangement_names(n).into_iter().zip(super::run::arrangement_means(workload)).map(line).collect();
     if n == 1 {
-        return panel("ways", strings::ARRANGEMENTS, vec![hint(strings::ARRANGEMENTS_NEED_SERVERS)]);
+        return panel(
+            "ways",
+            strings::ARRANGEMENTS,
+            vec![hint(
+                "Add a second server to compare a queue for each server, one shared queue, and one fast server.",
+            )],
+        );
     }
     panel(
         "ways",
         strings::ARRANGEMENTS,
         vec![
-            table(strings::ARRANGEMENTS, &head(&strings::ARRANGEMENTS_COLUMNS), rows),
-            hint(strings::ARRANGEMENTS_HINT),
+            table(strings::ARRANGEMENTS, &head(&["Design", "Mean response time"]), rows),
+            hint("All three have the same arrival rate and the same total capacity. The figures come from formulae."),
         ],
     )
 }
@@ -118,12 +150,31 @@ pub fn arrangements(workload: &Workload) -> Html {
 /// Renders the universal scalability law: throughput against the number of machines that must coordinate.
 pub fn scalability(session: &Session<QueuesConfig>, is_narrow: bool) -> Html {
     let children = vec![
-        status(strings::scalability_summary(&session.config)),
+        status(scalability_summary(&session.config)),
         throughput_chart(&session.config, is_narrow),
         client_only(|| fields(session, "inline", &["serial", "talk"])),
-        hint(strings::MACHINES_HINT),
+        hint(
+            "The curves follow the universal scalability law (Gunther, 1993). \
+             The queues in the picture ignore the cost of coordination.",
+        ),
     ];
     panel("machines", strings::MACHINES, children)
+}
+
+/// Describes throughput under the universal scalability law, and the number of servers that maximises it.
+fn scalability_summary(config: &QueuesConfig) -> String {
+    let QueuesConfig { serial, coherency, .. } = *config;
+    let throughput = |n: u16| fixed(scaled(n.into(), serial, coherency), 2);
+    let now = match config.n {
+        1 => String::new(),
+        n => format!("{n} servers have {} times the throughput of one. ", throughput(n)),
+    };
+    match best_number(serial, coherency, SERVERS_MAX.into()) as u16 {
+        SERVERS_MAX => format!("{now}Up to {SERVERS_MAX} servers, each extra server adds throughput."),
+        best => {
+            format!("{now}Throughput peaks at {}, at {} times that of one.", strings::servers(best), throughput(best))
+        }
+    }
 }
 
 fn throughput_chart(config: &QueuesConfig, is_narrow: bool) -> Html {
@@ -132,10 +183,10 @@ fn throughput_chart(config: &QueuesConfig, is_narrow: bool) -> Html {
     let y_max = without.iter().map(|(_, work)| *work).fold(1.0, f64::max);
 
     chart(&Chart {
-        description: strings::scalability_summary(config),
-        x: Axis { from: 1.0, ..axis(strings::MACHINES_X, f64::from(SERVERS_MAX), 0) },
-        y: axis(strings::MACHINES_Y, y_max, 2),
-        series: vec![series(strings::WITH_COHERENCY, with), series(strings::WITHOUT_COHERENCY, without)],
+        description: scalability_summary(config),
+        x: Axis { from: 1.0, ..axis("Servers", f64::from(SERVERS_MAX), 0) },
+        y: axis("Throughput, relative to one server", y_max, 2),
+        series: vec![series("with coordination", with), series("without coordination", without)],
         markers: Vec::new(),
         cursor: Some(f64::from(config.n)),
         is_narrow,

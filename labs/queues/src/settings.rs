@@ -16,7 +16,6 @@ use faultline_platform::query_values::{Choices, parse_builtin};
 
 use super::example::{COUNT_MAX, COUNT_MIN, Pattern};
 use super::presses::{PressList, PressListSetting};
-use super::strings;
 
 /// How requests are queued for multiple servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -196,40 +195,41 @@ const SERVICE_INPUTS: ServiceInputs<QueuesConfig> = ServiceInputs {
 impl Config for QueuesConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row(
-            "example",
-            strings::EXAMPLE,
-            &ChoiceSetting { lens: lens!(example), choices: EXAMPLES, name: strings::example },
-        ),
-        row("count", strings::COUNT, &SliderSetting { lens: COUNT_LENS, min: COUNT_MIN, max: |_| COUNT_MAX }),
-        row("do", strings::PRESSES, &PressListSetting),
-        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_LENS, min: 5, max: 120, stops: BUSY }),
+        row("example", "Arrivals", &ChoiceSetting { lens: lens!(example), choices: EXAMPLES, name: example_label }),
+        row("count", "Requests a second", &SliderSetting { lens: COUNT_LENS, min: COUNT_MIN, max: |_| COUNT_MAX }),
+        row("do", "Changes in the picture", &PressListSetting),
+        row("busy", "Utilisation (%)", &IntegerSetting { lens: BUSY_LENS, min: 5, max: 120, stops: BUSY }),
         queue_settings::load(),
-        row("n", strings::SERVERS, &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
-        row(
-            "line",
-            strings::QUEUEING,
-            &ChoiceSetting { lens: lens!(queueing), choices: QUEUEINGS, name: strings::queueing },
-        ),
+        row("n", "Servers", &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),
+        row("line", "Queues", &ChoiceSetting { lens: lens!(queueing), choices: QUEUEINGS, name: queueing_label }),
         queue_settings::distribution(),
         queue_settings::service_time(),
-        row("slow", strings::SLOWNESS, &IntegerSetting { lens: lens!(slowness), min: 1, max: 10, stops: SLOWNESS }),
+        row(
+            "slow",
+            "Slowdown of one server (×)",
+            &IntegerSetting { lens: lens!(slowness), min: 1, max: 10, stops: SLOWNESS },
+        ),
         row(
             "promise",
-            strings::SLO,
+            "Target for the p99 response time",
             &DurationSetting { lens: lens!(slo), min: Tick::MILLISECOND, max: Tick::from_mins(10) },
         ),
-        row("calls", strings::FAN_OUT, &IntegerSetting { lens: lens!(fan_out), min: 1, max: 1_000, stops: CALLS })
-            .advanced("more"),
-        row("serial", strings::SERIAL, &PercentSetting { lens: lens!(serial) }).in_advanced_panel(),
-        row("talk", strings::COHERENCY, &PercentSetting { lens: lens!(coherency) }).in_advanced_panel(),
+        row(
+            "calls",
+            "Fan-out: requests per page",
+            &IntegerSetting { lens: lens!(fan_out), min: 1, max: 1_000, stops: CALLS },
+        )
+        .advanced("more"),
+        row("serial", "Serial share of the work, %", &PercentSetting { lens: lens!(serial) }).in_advanced_panel(),
+        row("talk", "Coordination cost per pair of servers, %", &PercentSetting { lens: lens!(coherency) })
+            .in_advanced_panel(),
         row(
             "requests",
-            strings::REQUESTS,
+            "Requests to simulate",
             &IntegerSetting { lens: lens!(n_requests), min: 10_000, max: 1_000_000, stops: REQUESTS },
         )
         .link_only("more"),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
+        row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("more"),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: AT_MAX }),
     ];
 
@@ -250,6 +250,22 @@ impl Config for QueuesConfig {
     }
 
     fingerprint_field!(trace);
+}
+
+fn example_label(example: Option<Pattern>) -> &'static str {
+    match example {
+        Some(Pattern::Even) => "Evenly spaced",
+        Some(Pattern::Burst) => "In a burst",
+        None => "Long run",
+    }
+}
+
+fn queueing_label(queueing: Queueing) -> &'static str {
+    match queueing {
+        Queueing::Shared => "One shared queue",
+        Queueing::RoundRobin => "One per server, round robin",
+        Queueing::Random => "One per server, random",
+    }
 }
 
 #[cfg(test)]

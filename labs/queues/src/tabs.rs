@@ -9,6 +9,9 @@ use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::run_pages::queue_page::{GUARANTEES, QueueTabProps};
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::settings::setting::Config;
+use faultline_model::statistics::confidence::Mean;
+use faultline_platform::format::{exact_duration, significant_ms};
+use faultline_viz::verdicts::{VerdictLine, VerdictStatus};
 use yew::prelude::*;
 
 use super::challenge::measures;
@@ -59,7 +62,64 @@ fn is_long_run(props: &QueuesTabProps) -> bool {
 }
 
 fn guarantees_tab(props: &QueuesTabProps) -> Html {
-    props.run.iter().map(|run| props.guarantees(&strings::verdicts(&props.session.config, run))).collect()
+    props.run.iter().map(|run| props.guarantees(&verdicts(&props.session.config, run))).collect()
+}
+
+/// Returns a verdict for each guarantee.
+fn verdicts(config: &QueuesConfig, run: &QueuesRun) -> Vec<VerdictLine> {
+    let line = |name: &str, status, sentence| VerdictLine { name: name.to_owned(), status, sentence, show_at: None };
+    let status_of = |holds: bool| if holds { VerdictStatus::Holds } else { VerdictStatus::Violated };
+    let (agrees, reason) = agreement_verdict(run);
+    vec![
+        line("The queue is stable", status_of(run.is_stable()), strings::stability_sentence(run)),
+        line(
+            "The p99 response time meets its target",
+            status_of(strings::meets_slo(config, run)),
+            in_time_sentence(config, run),
+        ),
+        line("The simulation agrees with the formula", agrees, reason),
+    ]
+}
+
+/// Compares the closed form with the simulation. It tolerates twice the confidence interval, because about 5 % of seeds
+/// fall just outside it.
+fn agreement_verdict(run: &QueuesRun) -> (VerdictStatus, String) {
+    let Mean { value, half_width, .. } = run.mean;
+    let closed = match &run.closed_form {
+        Ok(closed) => closed.mean_us(),
+        Err(reason) => return (VerdictStatus::NotTested, format!("No formula: {reason}.")),
+    };
+
+    let difference = (closed - value).abs();
+    let position = if difference <= half_width {
+        "inside"
+    } else if difference <= 2.0 * half_width {
+        "just outside, as it does for about 5 % of seeds"
+    } else {
+        "outside"
+    };
+    let sentence = format!(
+        "The formula gives a mean of {}, and the simulation {}. Its 95 % confidence interval is {}, so the formula \
+         lies {position}.",
+        significant_ms(closed),
+        significant_ms(value),
+        strings::interval(run.mean),
+    );
+    (if difference <= 2.0 * half_width { VerdictStatus::Holds } else { VerdictStatus::Violated }, sentence)
+}
+
+fn in_time_sentence(config: &QueuesConfig, run: &QueuesRun) -> String {
+    let slo = exact_duration(config.slo);
+    let limit = match run.max_utilisation(config.slo) {
+        None => String::new(),
+        Some(0) => format!(" No utilisation is low enough for a target of {slo}."),
+        Some(load) => format!(" The target of {slo} holds up to {load} % utilisation."),
+    };
+    if run.is_stable() {
+        format!("The p99 is {}.{limit}", strings::time_against(run.p99(), config.slo))
+    } else {
+        format!("Response times keep growing.{limit}")
+    }
 }
 
 fn latency_tab(props: &QueuesTabProps) -> Html {

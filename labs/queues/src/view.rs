@@ -33,10 +33,10 @@ use super::tabs::{self, QueuesTabProps};
 use super::{example_text, strings};
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::RUNNING,
-    stopped: strings::STOPPED,
-    stop: strings::STOP,
-    resume: strings::RESUME,
+    running: "Simulating the requests …",
+    stopped: "Stopped. The picture still shows the previous settings.",
+    stop: "Stop",
+    resume: "Continue",
 };
 
 lazy_rest! { static REST: RenderFn<QueuesTabProps> = queues_rest(tabs::render_tabs); }
@@ -44,7 +44,7 @@ lazy_rest! { static REST: RenderFn<QueuesTabProps> = queues_rest(tabs::render_ta
 /// The lab's root component.
 #[component]
 pub fn QueuesLab() -> Html {
-    let page = use_queue_page([strings::VISUALISATION, strings::BESIDE], &REST);
+    let page = use_queue_page(["Arrivals, waits and service", strings::BESIDE], &REST);
     let session = page.session.clone();
     let config = &session.config;
     let example = ExampleRun::new(config);
@@ -110,6 +110,9 @@ struct RunView<'a> {
     is_narrow: bool,
 }
 
+const PLAY_LONG_RUN: &str =
+    "Raise the [utilisation](term:utilisation) and watch the waits grow. Then add servers: traffic grows with them.";
+
 impl RunView<'_> {
     fn example(&self, example: ExampleRun, drag: &ArrivalDrag) -> Parts {
         let RunView { session, playhead, is_narrow } = *self;
@@ -145,8 +148,12 @@ impl RunView<'_> {
             Concealed::Everything
         };
         let caption = match concealed {
-            Concealed::Run | Concealed::Everything => strings::ASKING.to_owned(),
-            Concealed::Nothing if playhead.at < playhead.end => strings::PLAYING.to_owned(),
+            Concealed::Run | Concealed::Everything => {
+                "The waits stay hidden until you have made your prediction.".to_owned()
+            }
+            Concealed::Nothing if playhead.at < playhead.end => {
+                "Each upright bar is a wait, drawn at the moment when its request arrived.".to_owned()
+            }
             Concealed::Nothing => caption(&run, config.arrivals.map(|_| config.slo)),
         };
 
@@ -154,7 +161,7 @@ impl RunView<'_> {
         controls.result = working_box(&working(&run));
         let scene = LongRunScene { run, sweep, concealed, is_narrow, on_load: self.on_load() };
         let picture = squared(animated(playhead, move |now| long_run_svg::render(&scene, now)));
-        Parts { picture, caption, controls, play_prompt: Some(strings::PLAY_LONG_RUN) }
+        Parts { picture, caption, controls, play_prompt: Some(PLAY_LONG_RUN) }
     }
 
     /// Returns the handler that sets the utilisation, unless a question, a lock or the student's own rate forbids that.

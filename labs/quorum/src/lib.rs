@@ -43,7 +43,7 @@ lab_entry!(LAB, QuorumConfig, quorum, quorum_static);
 impl LabSpec for QuorumConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         hideable::TIMELINE,
-        ("beside", strings::SIZES),
+        ("beside", "Quorums"),
         ("deeds-of-lab", labels::ACTIONS),
         ("through-time", labels::SPACE_TIME),
         ("log-panel", labels::LOG),

@@ -15,8 +15,6 @@ use faultline_model::units::decimal::Decimal;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, millionths, n_clients, parse_latency, steps_param};
 
-use super::strings;
-
 pub const SERVERS_MAX: u8 = 7;
 const CLIENT_TIMEOUT: Tick = Tick::from_millis(500);
 /// The default scenario: the leader crashes, and a server with an outdated log campaigns first.
@@ -208,16 +206,16 @@ impl Config for RaftConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         live_params::live_setting(),
-        rule!("newest", strings::RULE_NEWEST_LOG, ElectionRestriction),
-        rule!("first", strings::RULE_COMMIT_FIRST, CommitFirst),
-        rule!("log", strings::RULE_KEEP_LOG, PersistLog),
-        rule!("vote", strings::RULE_KEEP_VOTE, PersistVote),
-        rule!("match", strings::RULE_MATCHING, LogMatching),
-        rule!("majority", strings::RULE_MAJORITY, Majority),
-        rule!("own", strings::RULE_OWN_TERM, OwnTerm),
+        rule!("newest", "Vote only for an up-to-date log", ElectionRestriction),
+        rule!("first", "Acknowledge only committed writes", CommitFirst),
+        rule!("log", "The log survives a crash", PersistLog),
+        rule!("vote", "The term and vote survive a crash", PersistVote),
+        rule!("match", "Check that the previous entry matches", LogMatching),
+        rule!("majority", "Votes and commits need a majority", Majority),
+        rule!("own", "Commit only via current-term entries", OwnTerm),
         row(
             "logs",
-            strings::INITIAL_LOGS,
+            "Initial logs",
             &TextSetting {
                 lens: Lens { get: |config: &Self| config.logs.clone(), set: Self::set_logs },
                 parse: parse_logs,
@@ -227,41 +225,49 @@ impl Config for RaftConfig {
         ),
         row(
             "servers",
-            strings::SERVERS,
+            "Servers",
             &SliderSetting {
                 lens: Lens { get: |config: &Self| config.servers, set: Self::set_servers },
                 min: 3,
                 max: |_| SERVERS_MAX,
             },
         ),
-        row("prevote", strings::PRE_VOTE, &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false })
-            .advanced("elections"),
-        row("sticky", strings::STICKY_LEADER, &BoolSetting { lens: lens!(has_sticky_leader), is_inverted: false })
-            .advanced("elections"),
+        row(
+            "prevote",
+            "Pre-vote: ask before starting an election",
+            &BoolSetting { lens: lens!(has_pre_vote), is_inverted: false },
+        )
+        .advanced("elections"),
+        row(
+            "sticky",
+            "Leader stickiness: ignore candidates while a leader is heard",
+            &BoolSetting { lens: lens!(has_sticky_leader), is_inverted: false },
+        )
+        .advanced("elections"),
         row(
             "never",
-            strings::BYSTANDER,
-            &ChoiceSetting { lens: lens!(bystander), choices: BYSTANDER, name: strings::bystander },
+            "Server that never becomes a candidate",
+            &ChoiceSetting { lens: lens!(bystander), choices: BYSTANDER, name: bystander_label },
         )
         .link_only("elections"),
         row(
             "beat",
-            strings::HEARTBEAT,
+            "Heartbeat interval",
             &DurationSetting { lens: lens!(heartbeat), min: HEARTBEAT_RANGE.0, max: HEARTBEAT_RANGE.1 },
         ),
         row(
             "wait",
-            strings::ELECTION_TIMEOUT,
+            "Minimum election timeout",
             &DurationSetting { lens: lens!(election_timeout), min: ELECTION_TIMEOUT_MIN, max: HEARTBEAT_RANGE.1 },
         ),
         row(
             "spread",
-            strings::ELECTION_JITTER,
+            "Random extra timeout, at most",
             &DurationSetting { lens: lens!(election_jitter), min: Tick::ZERO, max: HEARTBEAT_RANGE.1 },
         ),
         row(
             "lat",
-            strings::LATENCY,
+            "Message latency",
             &TextSetting {
                 lens: lens!(latency),
                 parse: parse_latency,
@@ -269,8 +275,8 @@ impl Config for RaftConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        .hint("10ms, 5ms..40ms (uniform), exp 10ms (exponential)"),
+        row("loss", "Message loss, in per cent", &PercentSetting { lens: lens!(loss) }).advanced("network"),
         scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
@@ -278,6 +284,15 @@ impl Config for RaftConfig {
     ];
 
     fingerprint_field!(scenario.trace);
+}
+
+fn bystander_label(server: Option<u8>) -> &'static str {
+    match server {
+        None => "none",
+        Some(0) => "server A",
+        Some(1) => "server B",
+        Some(_) => "server C",
+    }
 }
 
 #[cfg(test)]

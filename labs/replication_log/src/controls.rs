@@ -24,7 +24,7 @@ pub fn controls(session: &Session<LogConfig>) -> Controls {
 /// Renders the list of example scripts.
 fn examples(session: &Session<LogConfig>) -> Html {
     let loaded = EXAMPLES.iter().find(|example| example.is_loaded(&session.config));
-    let own = loaded.is_none().then_some(("", strings::OWN_SCRIPT));
+    let own = loaded.is_none().then_some(("", "The writes in the picture"));
     let options = EXAMPLES.iter().map(|example| (example.id, example.name)).chain(own);
     let options = options.map(|(id, name)| (id.to_owned(), name.to_owned())).collect();
     let session = session.clone();

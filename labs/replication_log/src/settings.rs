@@ -106,17 +106,9 @@ impl LogConfig {
 impl Config for LogConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row(
-            "followers",
-            strings::FOLLOWERS_LABEL,
-            &SliderSetting { lens: lens!(followers), min: 1, max: |_| FOLLOWERS_MAX },
-        )
-        .link_only(""),
-        row(
-            "log",
-            strings::FORMAT_LABEL,
-            &ChoiceSetting { lens: lens!(format), choices: LOG_FORMATS, name: strings::format_button },
-        ),
+        row("followers", "Followers", &SliderSetting { lens: lens!(followers), min: 1, max: |_| FOLLOWERS_MAX })
+            .link_only(""),
+        row("log", "Log format", &ChoiceSetting { lens: lens!(format), choices: LOG_FORMATS, name: format_button }),
         row(
             "version",
             strings::VERSION_LABEL,
@@ -124,7 +116,7 @@ impl Config for LogConfig {
         ),
         row(
             "lag",
-            strings::LAG_LABEL,
+            "Replication lag",
             &TextSetting {
                 lens: lens!(lag_s),
                 parse: parse_lag,
@@ -135,14 +127,25 @@ impl Config for LogConfig {
         ),
         row(
             "older",
-            strings::OLDER_ROWS_LABEL,
+            "Older rows that every table starts with",
             &IntegerSetting { lens: lens!(n_older_rows), min: 0, max: 1_000_000, stops: OLDER_ROWS },
         ),
         row("script", strings::SCRIPT_LABEL, &Statements),
-        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }).advanced(""),
+        row("seed", "Seed for random numbers and clock skew", &SeedSetting { lens: lens!(seed) }).advanced(""),
     ];
 
     fingerprint_field!(trace);
+}
+
+/// Returns the short name of a format.
+fn format_button(format: LogFormat) -> &'static str {
+    match format {
+        LogFormat::Statement => "Statements",
+        LogFormat::Values => "SQL + values",
+        LogFormat::ValuesAndIds => "SQL + values + ids",
+        LogFormat::Row => "Rows",
+        LogFormat::WriteAhead => "Write-ahead log (WAL)",
+    }
 }
 
 fn parse_lag(text: &str) -> Result<u8, String> {

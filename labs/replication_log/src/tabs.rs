@@ -62,13 +62,15 @@ fn text_view(config: &LogConfig) -> Html {
             <div class="log-and-tables">
                 { log(&run.entries) }
                 <div class="tables">
-                    { replica_table(strings::LEADER, 0, &outcome.leader, outcome) }
+                    { replica_table("Leader A", 0, &outcome.leader, outcome) }
                     { for (1..).zip(&outcome.followers).map(follower) }
                 </div>
             </div>
         </section>
     }
 }
+
+const LOG: &str = "The log";
 
 fn log(entries: &[Entry]) -> Html {
     let records = |entry: &Entry| {
@@ -77,8 +79,8 @@ fn log(entries: &[Entry]) -> Html {
     };
     let lines: Vec<String> = entries.iter().flat_map(records).collect();
     html! {
-        <div class="written" role="region" tabindex="0" aria-label={strings::LOG}>
-            <h3>{ strings::LOG }</h3>
+        <div class="written" role="region" tabindex="0" aria-label={LOG}>
+            <h3>{ LOG }</h3>
             <p hidden={!lines.is_empty()}>{ strings::EMPTY }</p>
             <ol>{ for lines.into_iter().enumerate().map(|(at, line)| html! { <li key={at}><code>{ line }</code></li> }) }</ol>
         </div>
@@ -108,6 +110,9 @@ fn replica_table(name: &str, replica: u8, data: &Table, outcome: &ReplayOutcome)
     html! { <div key={replica}><h3>{ name }</h3>{ table(name, &columns, data.rows().iter().map(row).collect()) }</div> }
 }
 
+const SIZES_HINT: &str = "A statement counts as its SQL text, and a row as its values. \
+    Real logs add headers, and may compress their entries.";
+
 /// Renders the size and the result of the same script in every log format.
 fn formats(config: &LogConfig) -> Html {
     let line = |&(_, format): &(&str, LogFormat)| {
@@ -123,9 +128,19 @@ fn formats(config: &LogConfig) -> Html {
         let cells = std::iter::once(strings::bytes(runs[0].n_bytes())).chain(results).collect();
         Row { class: if format == config.format { "here" } else { "" }, ..row(strings::log_format(format), cells) }
     };
-    let table = table(strings::FORMATS, &head(&strings::FORMATS_HEAD), LOG_FORMATS.iter().map(line).collect());
-    panel("formats", strings::FORMATS, vec![table, hint(strings::SIZES_HINT)])
+    let table = table(
+        strings::FORMATS,
+        &head(&["Log format", "Log size", "If B has the same storage format", "If it has a newer one"]),
+        LOG_FORMATS.iter().map(line).collect(),
+    );
+    panel("formats", strings::FORMATS, vec![table, hint(SIZES_HINT)])
 }
+
+const STATEMENTS_LABEL: &str = "Script as text, one line per second";
+const STATEMENTS_NOTATION: &str =
+    "insert author=ana at=NOW(); update likes=likes+1 where id=1; delete; T1: …; commit T1";
+const SETTINGS_HINT: &str = "In a script, at counts milliseconds from 12:00:00. The older rows are identical posts by \
+    Ben, and a condition sees their id as 0.";
 
 fn more_settings(session: &Session<LogConfig>) -> Html {
     let validate: Validator =
@@ -134,18 +149,22 @@ fn more_settings(session: &Session<LogConfig>) -> Html {
         let session = session.clone();
         Callback::from(move |input: InputValue| session.set("script", input))
     };
-    let skew = if session.config.lag_s == 0 { hint(strings::SKEW_HINT) } else { placeholder() };
+    let skew = if session.config.lag_s == 0 {
+        hint("This run has a lag of 0\u{a0}s, which gives each follower a random clock skew instead.")
+    } else {
+        placeholder()
+    };
     let fields = html! {
         <div class="fields">
             <Lockable setting="script">
-                <TextField id="statements" label={strings::STATEMENTS_LABEL} hint={strings::STATEMENTS_NOTATION}
+                <TextField id="statements" label={STATEMENTS_LABEL} hint={STATEMENTS_NOTATION}
                     value={format_script(&session.config.statements)} {validate} {on_input}
                     is_multiline=true chars_max=2000 />
             </Lockable>
             { field(session, "older") }
         </div>
     };
-    panel("script", strings::SCRIPT_AND_ROWS, vec![fields, hint(strings::SETTINGS_HINT), skew])
+    panel("script", "Script and rows", vec![fields, hint(SETTINGS_HINT), skew])
 }
 
 fn format_script(script: &Script) -> String {

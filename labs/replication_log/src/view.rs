@@ -48,11 +48,15 @@ pub fn ReplicationLogLab() -> Html {
     let animation_class = (*first_lines != picture.lines).then_some("changed");
 
     let offers = (!is_asking && !session.access.locks("script")).then(|| offers(&session));
-    let caption = if is_asking { strings::ASKING.to_owned() } else { caption(config, &run) };
+    let caption = if is_asking {
+        "A has written its log. B applies it once you have made your prediction.".to_owned()
+    } else {
+        caption(config, &run)
+    };
     let svg = render(&picture, layout.viewport.is_narrow, offers.as_ref());
     let page = PageSlots {
         class: "replication-log",
-        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
+        aria_labels: ["The log and the tables", strings::SETTINGS],
         fingerprint: Some(&|| run::fingerprint(&run.outcome)),
         picture: html! { <div class={classes!("squared", animation_class)}>{ svg }</div> },
         caption: caption_of(with_emphasis(&caption)),

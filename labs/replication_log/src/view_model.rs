@@ -5,12 +5,12 @@ use std::ops::Range;
 use faultline_model::topics::replication_log::{
     Applied, Change, Column, Entry, OLDER_ID, Replication, Row, STORAGE_VERSION, time_of_day,
 };
-use faultline_platform::format::join_words;
+use faultline_platform::format::{format_thousands, join_words};
 
 use super::divergence::{Divergence, calls, compared_changes, divergences};
 use super::run::n_differing_rows;
 use super::settings::{LogConfig, LogFormat};
-use super::strings::{self, UNKNOWN};
+use super::strings;
 
 /// The number of entries that the picture has room for.
 pub const N_SLOTS: usize = 4;
@@ -127,6 +127,8 @@ pub fn n_changed_rows(run: &Replication, applied: &Applied) -> u64 {
     applied.changes.iter().map(|change| u64::from(run.outcome.leader.weight(change.id))).sum()
 }
 
+const UNKNOWN: &str = "?";
+
 impl LogPicture {
     pub fn new(config: &LogConfig, run: &Replication, concealed: Concealed) -> LogPicture {
         let shown = shown_entries(run);
@@ -139,13 +141,13 @@ impl LogPicture {
         });
         let title = match run.entries.len() {
             n if n > N_SLOTS => format!("Log: {} to {} of {n}", shown.start + 1, shown.end),
-            _ => strings::TAPE.to_owned(),
+            _ => "Replication log".to_owned(),
         };
 
         LogPicture {
             request: last.map(|entry| split_sql(&entry.sql)),
             servers: [Server::leader(config, last), Server::follower(config, &run.entries[..shown.end], is_asking)],
-            heading: [title, strings::log_contents(config.format).to_owned()],
+            heading: [title, log_contents(config.format).to_owned()],
             size: if hides_entries { UNKNOWN.to_owned() } else { strings::bytes(run.n_bytes()) },
             is_large: !hides_entries && run.n_bytes() > LARGE_BYTES,
             lines: lines.collect(),
@@ -164,6 +166,17 @@ impl LogPicture {
         let lines = self.lines.iter().map(line).collect::<String>();
         let verdict = &self.verdict;
         format!("Leader A, its replication log ({}) and follower B.{lines} Result: {verdict}", self.size)
+    }
+}
+
+/// Says what the entries of a format hold.
+fn log_contents(format: LogFormat) -> &'static str {
+    match format {
+        LogFormat::Statement => "What Ana asked for",
+        LogFormat::Values => "What Ana asked for, with A’s values",
+        LogFormat::ValuesAndIds => "Statements with A’s values and ids",
+        LogFormat::Row => "The rows that changed",
+        LogFormat::WriteAhead => "The bytes that changed on A’s disk",
     }
 }
 
@@ -300,8 +313,13 @@ fn entry_text(format: LogFormat, entry: &Entry, n_records: u64) -> Option<[Strin
     };
     Some(match n_records {
         0 | 1 => [head, contents],
-        _ => [format!("{head} {contents}"), strings::and_more(n_records - 1, ["entry", "entries"])],
+        _ => [format!("{head} {contents}"), and_more(n_records - 1, ["entry", "entries"])],
     })
+}
+
+/// Says that `n` further things are not drawn.
+fn and_more(n: u64, [one, many]: [&str; 2]) -> String {
+    format!("and {} more {}", format_thousands(n), if n == 1 { one } else { many })
 }
 
 fn row_record(change: &Change) -> [String; 2] {
@@ -398,7 +416,7 @@ fn expected_row(change: Change, leaders: Option<Change>) -> Option<Row> {
 
 fn more_rows(run: &Replication, applied: &Applied) -> Option<Note> {
     let n_more = n_changed_rows(run, applied).checked_sub(1).filter(|n| *n > 0)?;
-    Some(Note { text: strings::and_more(n_more, ["row", "rows"]), mark: Mark::Plain, is_essential: true })
+    Some(Note { text: and_more(n_more, ["row", "rows"]), mark: Mark::Plain, is_essential: true })
 }
 
 fn leaders_calls(entry: &Entry) -> Option<Note> {

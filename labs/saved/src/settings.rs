@@ -129,18 +129,14 @@ impl Config for SavedConfig {
                 control: Control::Hidden,
             },
         ),
-        row("cut", strings::CUT_LABEL, &BoolSetting { lens: lens!(has_cut), is_inverted: false }),
-        row("pages", strings::PAGES_LABEL, &SliderSetting { lens: lens!(n_pages), min: 1, max: |_| PAGES_MAX })
-            .hint(strings::PAGES_HINT),
-        row("checksum", strings::CHECKSUM_LABEL, &BoolSetting { lens: lens!(has_checksum), is_inverted: false }),
-        row(
-            "force",
-            strings::FORCE_LABEL,
-            &ChoiceSetting { lens: lens!(fsync), choices: FORCES, name: strings::fsync },
-        ),
+        row("cut", "The power can fail", &BoolSetting { lens: lens!(has_cut), is_inverted: false }),
+        row("pages", "Pages per change", &SliderSetting { lens: lens!(n_pages), min: 1, max: |_| PAGES_MAX })
+            .hint("The disk writes each single page atomically."),
+        row("checksum", "Log entries have a checksum", &BoolSetting { lens: lens!(has_checksum), is_inverted: false }),
+        row("force", "Behaviour of fsync", &ChoiceSetting { lens: lens!(fsync), choices: FORCES, name: fsync_label }),
         row(
             "together",
-            strings::GROUP_SIZE_LABEL,
+            "Group commit: changes per fsync",
             &IntegerSetting {
                 lens: lens!(group_size),
                 min: 1,
@@ -157,25 +153,29 @@ impl Config for SavedConfig {
         .in_advanced_panel(),
         row(
             "rate",
-            strings::RATE_LABEL,
+            "Periodic flushing: changes per second",
             &IntegerSetting { lens: lens!(rate), min: 1, max: 10_000, stops: &[1, 10, 100, 1_000, 10_000] },
         )
         .in_advanced_panel(),
         row(
             "every",
-            strings::FLUSH_INTERVAL_LABEL,
+            "Periodic flushing: interval",
             &DurationSetting { lens: lens!(flush_interval), min: Tick::MILLISECOND, max: Tick::from_secs(10) },
         )
         .in_advanced_panel()
-        .hint(strings::FLUSH_INTERVAL_HINT),
+        .hint("By default, Redis fsyncs its append-only file once a second, if that file is enabled."),
         row(
             "checkpoint",
-            strings::CHECKPOINT_LABEL,
+            "Time per checkpoint",
             &DurationSetting { lens: lens!(checkpoint), min: Tick::SECOND, max: Tick::from_mins(10) },
         )
         .in_advanced_panel(),
-        row("failure", strings::MTBF_LABEL, &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR })
-            .in_advanced_panel(),
+        row(
+            "failure",
+            "Mean time between failures (MTBF)",
+            &DurationSetting { lens: lens!(mtbf), min: Tick::HOUR, max: Tick::YEAR },
+        )
+        .in_advanced_panel(),
         row(
             "row",
             strings::CUT_AFTER_LABEL,
@@ -204,6 +204,15 @@ impl Config for SavedConfig {
     ];
 
     fingerprint_field!(trace);
+}
+
+/// Describes how fsync behaves.
+fn fsync_label(fsync: FsyncMode) -> &'static str {
+    match fsync {
+        FsyncMode::Works => "works: the data reaches the disk",
+        FsyncMode::FailsOnce => "fails once, then reports success",
+        FsyncMode::Lies => "lies: the data stays in the disk’s cache",
+    }
 }
 
 /// Returns a block's name in the query string: `log1`, `commit` or `page2`.

@@ -8,7 +8,7 @@ use faultline_viz::shapes::{
 use yew::prelude::*;
 
 use super::geometry::{BLOCK_HEIGHT, Column, Geometry, LEFT, TAG_SIZE};
-use super::payment::{accounts, format_balance};
+use super::payment::{self, accounts, format_balance};
 use super::settings::CrashPhase;
 use super::strings;
 use super::svg::Picture;
@@ -31,8 +31,8 @@ impl Picture<'_> {
         html! {
             <g>
                 { self.devices() }
-                { heading(log, if self.snapshot.has_log() { strings::LOG } else { strings::NO_LOG }) }
-                { heading(pages, if pages.len() > 1 { strings::PAGES } else { strings::ONE_PAGE }) }
+                { heading(log, if self.snapshot.has_log() { "Write-ahead log" } else { "No log" }) }
+                { heading(pages, if pages.len() > 1 { "Data pages" } else { "Data page" }) }
                 { by_key(shown.map(|(nth, column)| html! { <g key={nth}>{ self.column(column) }</g> })) }
                 if self.moment() == CrashPhase::Recovered {
                     { self.recovery(log, pages) }
@@ -69,8 +69,7 @@ impl Picture<'_> {
         let fall = html! { <>{ for flush.map(|flush| self.fall(column, flush)) }</> };
         let fall = match (&self.on_toggle, flush) {
             (Some(on_toggle), Some(flush @ (Flush::Arrived | Flush::Pending))) => {
-                let label =
-                    format!("{}: {}", strings::block(self.snapshot, block), strings::flush(flush, self.moment()));
+                let label = format!("{}: {}", block_text(self.snapshot, block), flush_label(flush, self.moment()));
                 // A press anywhere from the tag to the foot of the block counts.
                 let left = column.x - column.width / 2;
                 let bottom = self.geometry.stored_y() + BLOCK_HEIGHT / 2;
@@ -107,7 +106,7 @@ impl Picture<'_> {
             Flush::Arrived => (whole_way("thin dashed"), Tone::Lit),
             Flush::Pending => (half_way, Tone::Lit),
         };
-        let word = if self.is_asking { "?" } else { strings::flush(flush, self.moment()) };
+        let word = if self.is_asking { "?" } else { flush_label(flush, self.moment()) };
         html! {
             <g class={tone.class()}>
                 { line }
@@ -212,6 +211,25 @@ impl Picture<'_> {
                 { text(if is_redone { "pen" } else { "soft" }, [label_x, label_y], 13, strings::recovery(self.snapshot)) }
             </g>
         }
+    }
+}
+
+/// Names a block's latest write.
+fn block_text(snapshot: &Snapshot, block: Block) -> String {
+    match block.page().map(|page| payment::accounts(snapshot.plan.n_pages, page)[0].owner) {
+        Some(owner) => format!("{owner}’s {}", if block.is_log() { "log record" } else { "page" }),
+        None if block.cached_after(snapshot.done()) == Some(true) => "The commit record".to_owned(),
+        None => "The clearing of the log".to_owned(),
+    }
+}
+
+/// Returns the text of a block's tag.
+fn flush_label(flush: Flush, moment: CrashPhase) -> &'static str {
+    match flush {
+        Flush::Synced => "fsynced",
+        Flush::Arrived => "arrived",
+        Flush::Pending if moment == CrashPhase::Before => "not yet",
+        Flush::Pending => "too late",
     }
 }
 

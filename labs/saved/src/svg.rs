@@ -1,6 +1,6 @@
 //! SVG of the lab: the program's steps with the power cut, the memory above the disk, and Ana with the total.
 
-use faultline_model::topics::storage::power_cut::{Block, CrashPoint, Step};
+use faultline_model::topics::storage::power_cut::{Block, CrashPoint, Plan, RecoveryResult, Step};
 use faultline_ui::icon;
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
@@ -29,10 +29,11 @@ pub struct Picture<'a> {
     pub on_toggle: Option<Callback<Block>>,
 }
 
+const SAFE: &str = "safe";
+
 impl Picture<'_> {
     pub fn render(&self) -> Html {
-        let description =
-            if self.is_asking { caption::question(self.snapshot) } else { strings::describe(self.snapshot) };
+        let description = if self.is_asking { caption::question(self.snapshot) } else { describe(self.snapshot) };
         let ana = (!self.geometry.is_narrow).then(|| self.ana());
         let content = html! {
             <>
@@ -107,7 +108,7 @@ impl Picture<'_> {
                 { stroke("thick", line_to(*at), Tone::Pen) }
                 { by_key(crash_points.iter().enumerate().map(|(step, cut)| self.crash_point(step, cut))) }
                 if *has_cut && !self.geometry.is_narrow {
-                    { text("start soft", [LEFT + 2, TRACK_Y + 28], SMALL, strings::IF_CUT) }
+                    { text("start soft", [LEFT + 2, TRACK_Y + 28], SMALL, "Power cut:") }
                 }
                 if self.has_controls() {
                     <path class="draggable reach" d={reach} data-handle={CUT_HANDLE.to_string()} />
@@ -119,8 +120,8 @@ impl Picture<'_> {
     fn crash_point(&self, step: usize, cut: &CrashPoint) -> Html {
         let Snapshot { plan, has_cut, .. } = self.snapshot;
         let x = self.geometry.cut_x(step);
-        let verdict = if self.is_asking { "?" } else { strings::verdict(plan, cut) };
-        let is_harmful = *has_cut && !self.is_asking && verdict != strings::SAFE;
+        let verdict = if self.is_asking { "?" } else { verdict_label(plan, cut) };
+        let is_harmful = *has_cut && !self.is_asking && verdict != SAFE;
         let (tone, class) = if is_harmful { (Tone::Bad, "red") } else { (Tone::Plain, "soft") };
         html! {
             <g key={step}>
@@ -141,7 +142,7 @@ impl Picture<'_> {
                 { for self.has_controls().then(|| grips([0, 0], 15, 0)) }
             </>
         };
-        let verdict = has_cut.then(|| format!(": {}", strings::verdict(plan, &crash_points[*at])));
+        let verdict = has_cut.then(|| format!(": {}", verdict_label(plan, &crash_points[*at])));
         let value_text = format!("after “{}”{}", strings::step(plan.steps[*at]), verdict.unwrap_or_default());
         let handle = self.handle(CUT_HANDLE, strings::POWER_CUT.to_owned(), (*at, value_text), content);
         gliding("cut", [self.geometry.cut_x(*at), TRACK_Y], handle)
@@ -156,7 +157,7 @@ impl Picture<'_> {
         } else {
             Expression::Calm
         };
-        let words = strings::ana_says(self.snapshot, is_recovered).map(AttrValue::from);
+        let words = ana_says(self.snapshot, is_recovered).map(AttrValue::from);
         html! {
             <g>
                 { avatar(0, [608, 186], "0.6", expression) }
@@ -194,5 +195,59 @@ impl Picture<'_> {
                 { chip([x, y], [150, 34], tone, font_size, &sum) }
             </g>
         }
+    }
+}
+
+/// Describes the visualisation for screen readers.
+fn describe(snapshot: &Snapshot) -> String {
+    let steps: Vec<&str> = snapshot.plan.steps.iter().copied().map(strings::step).collect();
+    let [pages, log, ..] = strings::disk(&snapshot.plan, snapshot.disk);
+    let power = if snapshot.moment == CrashPhase::Before { "is still on" } else { "fails" };
+    let recovered =
+        (snapshot.moment == CrashPhase::Recovered).then(|| format!(" Recovery: {}.", strings::recovery(snapshot)));
+    format!(
+        "The steps: {}. The power {power} after “{}”. Pages on disk: {pages}. Log on disk: {log}.{} Balances: {}.",
+        steps.join(", "),
+        steps[snapshot.at],
+        recovered.unwrap_or_default(),
+        payment::format_sum(&snapshot.pages())
+    )
+}
+
+/// Names the harm that a power cut can do.
+fn verdict_label(plan: &Plan, cut: &CrashPoint) -> &'static str {
+    match [RecoveryResult::Torn, RecoveryResult::Lost].map(|result| strings::can_end_as(plan, cut, result)) {
+        [false, false] => SAFE,
+        [true, false] => "can tear",
+        [false, true] => "can lose",
+        [true, true] => "tear/lose",
+    }
+}
+
+/// Returns the two lines of Ana's speech bubble.
+fn ana_says(snapshot: &Snapshot, is_recovered: bool) -> [&'static str; 2] {
+    if !is_recovered {
+        return if snapshot.disk.is_acked {
+            ["It said “Saved”", ""]
+        } else {
+            payment_request(snapshot.plan.n_pages)
+        };
+    }
+
+    match (snapshot.result(), payment::total(&snapshot.pages())) {
+        (RecoveryResult::New, _) => ["My payment", "went through"],
+        (RecoveryResult::Old, _) => ["No answer.", "I’ll try again"],
+        (RecoveryResult::Lost, _) => ["It said “Saved”,", "but it is gone"],
+        (RecoveryResult::Torn, None) => ["The data", "is corrupt"],
+        (RecoveryResult::Torn, Some(..TOTAL)) => ["Money has", "vanished"],
+        (RecoveryResult::Torn, Some(_)) => ["Money appeared", "from nowhere"],
+    }
+}
+
+fn payment_request(n_pages: u8) -> [&'static str; 2] {
+    match n_pages {
+        ..=2 => ["Pay Ben 30", ""],
+        3 => ["Pay Ben and Cleo", "15 each"],
+        _ => ["Pay Ben, Cleo and", "Dev 10 each"],
     }
 }

@@ -12,7 +12,7 @@ use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_model::topics::estimates::checkpoint_interval;
 use faultline_model::topics::storage::formulas::{sample_cost, sample_lost};
-use faultline_model::topics::storage::power_cut::{CrashPoint, Plan};
+use faultline_model::topics::storage::power_cut::{CrashPoint, Plan, RecoveryResult, all_disks};
 use faultline_platform::content::Inline;
 use faultline_platform::format::{self, fixed};
 use faultline_ui::sortable_list::sortable_list;
@@ -42,21 +42,26 @@ pub struct SavedTabProps {
     pub layout: LabLayout,
 }
 
+const GUARANTEES: &str = "Guarantees";
+/// Shown in place of the guarantees and the disk states while power cuts are disabled.
+const NO_POWER_CUT: &str = "The power stays on, so nothing is tested. Choose the moment “Power cut” or “Recovered”.";
+const SETTINGS: &str = "Pages and disk";
+
 static TABS: TabSet<SavedTabProps> = TabSet {
     sections: &[
         section(Tab::Settings, strings::STEPS, |props| steps_tab(&props.session)),
         goal_section(|props| if props.session.is_brought("order") { step_list(&props.session) } else { placeholder() }),
-        section(Tab::Run, strings::GUARANTEES, |props| {
+        section(Tab::Run, GUARANTEES, |props| {
             let list = guarantee_list(strings::guarantees(&props.session.config.plan(), &props.crash_points));
             panel(
                 "guarantees",
-                strings::GUARANTEES,
-                vec![if props.crash_points.is_empty() { paragraph(strings::NO_POWER_CUT) } else { list }],
+                GUARANTEES,
+                vec![if props.crash_points.is_empty() { paragraph(NO_POWER_CUT) } else { list }],
             )
         }),
         section(Tab::Run, strings::DISKS, |props| disks_tab(props, &props.session.config.plan())),
         section(Tab::Theory, MAIN_IDEA, |props| theory::main_idea(props.layout.viewport.is_narrow)),
-        section(Tab::Settings, strings::SETTINGS, |props| settings_tab(&props.session)),
+        section(Tab::Settings, SETTINGS, |props| settings_tab(&props.session)),
         section(Tab::Settings, ADVANCED, |props| {
             advanced_with(&props.session, || metrics_tab(&props.session, props.layout.is_open(Tab::Settings)))
         }),
@@ -80,7 +85,9 @@ fn steps_tab(session: &Session<SavedConfig>) -> Html {
 /// Renders the reorderable list of steps. Those below the end marker are omitted.
 fn step_list(session: &Session<SavedConfig>) -> Html {
     let order = session.config.order.clone();
-    let name = |step: Option<_>| vec![Inline::Text(step.map_or(strings::END, strings::step).to_owned())];
+    let name = |step: Option<_>| {
+        vec![Inline::Text(step.map_or("The program ends here and skips the steps below.", strings::step).to_owned())]
+    };
     let names: Vec<Vec<Inline>> = order.to_list().into_iter().map(name).collect();
     let names: Vec<&[Inline]> = names.iter().map(Vec::as_slice).collect();
     let session = session.clone();
@@ -99,7 +106,7 @@ fn step_list(session: &Session<SavedConfig>) -> Html {
 /// Renders a button for each power cut, and the disk states of the one in the picture.
 fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
     if props.crash_points.is_empty() {
-        return panel("listed", strings::DISKS, vec![paragraph(strings::NO_POWER_CUT)]);
+        return panel("listed", strings::DISKS, vec![paragraph(NO_POWER_CUT)]);
     }
 
     let selected = Snapshot::new(&props.session.config).at;
@@ -115,13 +122,30 @@ fn disks_tab(props: &SavedTabProps, plan: &Plan) -> Html {
     let cut = &props.crash_points[selected];
     let n_more = cut.disks.len().saturating_sub(N_LISTED_MAX);
     let children = vec![
-        hint(strings::DISKS_HINT),
+        hint("Choose a power cut here or in the picture. The worst states are listed first."),
         buttons,
         worst_disks_table(plan, cut),
-        if n_more > 0 { paragraph(strings::and_more(n_more)) } else { placeholder() },
-        paragraph(strings::total(plan, &props.crash_points)),
+        if n_more > 0 { paragraph(and_more(n_more)) } else { placeholder() },
+        paragraph(total_text(plan, &props.crash_points)),
     ];
     panel("listed", strings::DISKS, children)
+}
+
+/// Says that `n` further disk states are not listed.
+fn and_more(n: usize) -> String {
+    format!("And {n} more.")
+}
+
+/// Counts the distinct disk states and those that violate a guarantee.
+fn total_text(plan: &Plan, crash_points: &[CrashPoint]) -> String {
+    let disks = all_disks(crash_points);
+    let n_with = |result| disks.iter().filter(|disk| disk.recovery_result(plan) == result).count();
+    let n_half = n_with(RecoveryResult::Torn);
+    let n_lost = n_with(RecoveryResult::Lost);
+    format!(
+        "Disk states over all power cuts, each counted once: {}. Torn: {n_half}. Acknowledged but lost: {n_lost}.",
+        disks.len()
+    )
 }
 
 fn cut_button(session: &Session<SavedConfig>, at: usize, label: String, is_selected: bool) -> Html {
@@ -142,7 +166,7 @@ fn worst_disks_table(plan: &Plan, cut: &CrashPoint) -> Html {
         let [pages, log, after, result] = strings::disk(plan, disk);
         row(pages, vec![log, after, result])
     });
-    table(strings::DISKS, &head(&strings::DISKS_HEAD), rows.collect())
+    table(strings::DISKS, &head(&["Pages on disk", "Log on disk", "Pages after recovery", "Result"]), rows.collect())
 }
 
 /// Renders throughput, data loss and checkpoint cost. The simulation takes several milliseconds, so it only runs while
@@ -153,7 +177,10 @@ fn metrics_tab(session: &Session<SavedConfig>, is_open: bool) -> Html {
         "figures",
         strings::METRICS,
         vec![
-            hint(strings::METRICS_HINT),
+            hint(
+                "Group commit shares one fsync between changes, and periodic flushing trades durability for speed. \
+                 The simulated figures are 95 % confidence intervals from up to 10,000 power cuts or failures.",
+            ),
             fields(session, "many", &keys),
             if is_open { metrics_table(&session.config) } else { placeholder() },
         ],
@@ -177,9 +204,9 @@ fn metrics_table(config: &SavedConfig) -> Html {
     let simulated = [None, lost, None, None, cost].map(|figure| figure.unwrap_or_else(|| "–".to_owned()));
     let line = |((name, exact), simulated)| row(name, vec![exact, simulated]);
     let rows = strings::closed_forms(config).into_iter().zip(simulated).map(line).collect();
-    table(strings::METRICS, &head(&strings::METRICS_HEAD), rows)
+    table(strings::METRICS, &head(&["Measure", "Formula", "Simulated"]), rows)
 }
 
 fn settings_tab(session: &Session<SavedConfig>) -> Html {
-    panel("more-settings", strings::SETTINGS, vec![fields(session, "many", &["force", "pages", "cut"])])
+    panel("more-settings", SETTINGS, vec![fields(session, "many", &["force", "pages", "cut"])])
 }

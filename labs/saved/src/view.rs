@@ -40,7 +40,7 @@ pub fn SavedLab() -> Html {
     let props = SavedTabProps { session: session.clone(), crash_points: crash_points.clone(), layout: layout.clone() };
     let page = PageSlots {
         class: "saved simulated",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["Memory and disk at a power cut", strings::CONTROLS],
         fingerprint: Some(&|| fingerprint(&snapshot.plan, &crash_points)),
         picture,
         caption: caption_of(with_emphasis(&caption)),
@@ -67,7 +67,7 @@ fn controls(session: &Session<SavedConfig>, snapshot: &Snapshot, has_goal: bool)
 /// Renders the menu of standard orders. Each opens at its most instructive power cut.
 fn program_menu(session: &Session<SavedConfig>) -> Html {
     let current = session.config.order.format();
-    let own = PROGRAMS.iter().all(|(order, _)| *order != current).then_some((current.as_str(), strings::OWN_ORDER));
+    let own = PROGRAMS.iter().all(|(order, _)| *order != current).then_some((current.as_str(), "Your own order"));
     let options = PROGRAMS.into_iter().chain(own).map(|(order, name)| (order.to_owned(), name.to_owned())).collect();
     let session = session.clone();
     let on_select = Callback::from(move |text: String| {
@@ -77,7 +77,7 @@ fn program_menu(session: &Session<SavedConfig>) -> Html {
             config.cut_after = None;
         });
     });
-    select(strings::PROGRAM, options, &current, on_select)
+    select("Program", options, &current, on_select)
 }
 
 fn moment_switch(session: &Session<SavedConfig>) -> Html {
@@ -105,9 +105,18 @@ fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
         <Lockable setting="arrived">
             <div role="group" aria-label={strings::ARRIVED_LABEL}>
                 <button type="button" class="flat outcomes" aria-disabled={onclick.is_none().to_string()} {onclick}>
-                    { dynamic_text(strings::next_outcome(snapshot.outcome(), n)) }
+                    { dynamic_text(next_outcome(snapshot.outcome(), n)) }
                 </button>
             </div>
         </Lockable>
+    }
+}
+
+/// Labels the button that leaves the outcome with this index.
+fn next_outcome(index: usize, n_outcomes: usize) -> String {
+    if n_outcomes > 1 {
+        format!("Next outcome (showing {} of {n_outcomes})", index + 1)
+    } else {
+        "Only one outcome".to_owned()
     }
 }

@@ -1,7 +1,7 @@
 //! Challenge conditions of the single-leader lab.
 
 use faultline_lab_kit::goals::values::millis;
-use faultline_lab_kit::goals::{Bound, Condition, Table};
+use faultline_lab_kit::goals::{Bound, Condition, ConditionText, Table};
 use faultline_lab_kit::sim::counterexample::goal;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_kit::sim::{Experiment, strings as labels};
@@ -9,8 +9,10 @@ use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::single_leader::Reads;
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::sim::trace::Recording;
+use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::duration_against;
+use faultline_viz::strings::display_name;
 
 use super::run::{self, FailoverCost, n_leader_crashes};
 use super::settings::LeaderConfig;
@@ -33,26 +35,28 @@ pub fn measures() -> Table<LeaderConfig, Experiment> {
     }
     table.flag("any_crash", "kept", |config, run| {
         let losing = losing_crash(config, run);
-        Condition::new(strings::goal_any_crash(losing, run.violates(Property::NoAckedWriteLost)), losing.is_none())
+        Condition::new(goal_any_crash(losing, run.violates(Property::NoAckedWriteLost)), losing.is_none())
     });
 
-    table.count("leader_crashes_*", "1", strings::GOAL_CRASHES, |_, run| n_leader_crashes(&*run.recording));
-    table.count("writes_*", "3", strings::GOAL_WRITES, |_, run| n_done(&*run.recording, RequestKind::Write));
-    table.count("reads_*", "7", strings::GOAL_READS, |_, run| n_done(&*run.recording, RequestKind::Read));
-    table.count("failovers_*", "1", strings::GOAL_FAILOVERS, |config, run| cost(config, run).n_failovers);
-    table.count("refused_*", "0", strings::GOAL_UNANSWERED, |config, run| cost(config, run).n_writes_unanswered);
+    table.count("leader_crashes_*", "1", "Crashes of a server that is still the leader", |_, run| {
+        n_leader_crashes(&*run.recording)
+    });
+    table.count("writes_*", "3", "Writes acknowledged", |_, run| n_done(&*run.recording, RequestKind::Write));
+    table.count("reads_*", "7", "Reads answered", |_, run| n_done(&*run.recording, RequestKind::Read));
+    table.count("failovers_*", "1", "Failovers", |config, run| cost(config, run).n_failovers);
+    table.count("refused_*", "0", "Writes timed out", |config, run| cost(config, run).n_writes_unanswered);
     table.bound("without_leader_ms_*", "70", millis, |config, run, bound| {
-        time_limit(strings::GOAL_WITHOUT, &bound, Some(cost(config, run).without_leader))
+        time_limit("Without a working leader, in ms", &bound, Some(cost(config, run).without_leader))
     });
     table.bound("write_ms_*", "8", millis, |config, run, bound| {
-        time_limit(strings::GOAL_WRITE_MS, &bound, cost(config, run).writes.map(|writes| writes.median))
+        time_limit("Median write, in ms", &bound, cost(config, run).writes.map(|writes| writes.median))
     });
     table.bound("read_ms_*", "10", millis, |config, run, bound| {
-        time_limit(strings::GOAL_READ_MS, &bound, cost(config, run).reads.map(|reads| reads.slowest))
+        time_limit("Slowest read, in ms", &bound, cost(config, run).reads.map(|reads| reads.slowest))
     });
 
     table.flag("reads_not", "leader", |config, _| {
-        Condition::new(strings::GOAL_NOT_LEADER, config.reads != Reads::Leader)
+        Condition::new("Not all reads go to the leader", config.reads != Reads::Leader)
     });
     table.setting("lag", "40ms");
     table.setting("lat", "2ms");
@@ -62,6 +66,21 @@ pub fn measures() -> Table<LeaderConfig, Experiment> {
     goal::add_breaks(&mut table, "no acknowledged write is lost", own_properties, |run| Some(run));
     goal::add_fixed_settings(&mut table, "acks=0");
     table
+}
+
+/// Describes the condition that one more crash loses no write. `losing` is a counterexample: a replica and a crash
+/// time.
+fn goal_any_crash(losing: Option<(u8, Tick)>, is_lost_anyway: bool) -> ConditionText {
+    let goal = "No write is lost if one more server crashes permanently, at any time".to_owned();
+    match losing {
+        Some(_) if is_lost_anyway => ConditionText::now(goal, "there is a loss even without that"),
+        Some((replica, at)) => {
+            let server = display_name(Endpoint::Replica(replica));
+            let time = labels::duration(at - Tick::from_micros(1));
+            ConditionText::now(goal, format!("there is a loss if {server} crashes just after {time}"))
+        }
+        None => goal.into(),
+    }
 }
 
 fn cost(config: &LeaderConfig, experiment: &Experiment) -> FailoverCost {

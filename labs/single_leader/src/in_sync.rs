@@ -15,7 +15,7 @@ use faultline_viz::names::Names;
 use yew::prelude::*;
 
 use super::settings::LeaderConfig;
-use super::strings::{CLEAN_ELECTIONS, UNCLEAN_ELECTIONS};
+use super::strings::CLEAN_ELECTIONS;
 
 const TITLE: &str = "In-sync replicas (ISR)";
 
@@ -96,6 +96,9 @@ struct WorkingProps {
     config: LeaderConfig,
     at: Tick,
 }
+
+const UNCLEAN_ELECTIONS: &str = "With these settings, a replica that is out of sync can become the leader, which can \
+    lose acknowledged writes. Kafka calls that an unclean election.";
 
 #[component]
 fn Working(&WorkingProps { ref config, at }: &WorkingProps) -> Html {

@@ -3,7 +3,7 @@
 //!
 //! `settings` maps the configuration to the query string. `run` simulates the cluster, measures the cost of failover
 //! and reruns the scenario under other settings. `logs` shows the replicas' logs at the playhead, and `live` implements
-//! live mode, whose `prices` are the read-outs of `play`. `strings` holds the UI strings, and `challenge` and `goals`
+//! live mode, whose `prices` are the read-outs of `play`. `strings` has shared words, and `challenge` and `goals`
 //! check goals. The rest is Yew: `view`, `controls`, and the lazy-loaded `tabs` with `failover` and `in_sync`, the
 //! working of Kafka's in-sync replicas.
 
@@ -48,7 +48,7 @@ lab_entry!(LAB, LeaderConfig, single_leader, single_leader_static);
 impl LabSpec for LeaderConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
         hideable::TIMELINE,
-        ("beside", strings::MAIN_CONTROLS),
+        ("beside", "Leader and followers"),
         ("deeds-of-lab", labels::ACTIONS),
         ("logs", strings::LOGS),
         ("reading", strings::READING),

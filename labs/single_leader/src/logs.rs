@@ -90,21 +90,26 @@ fn discarded(run: &Run<SingleLeader>, id: u8) -> impl Iterator<Item = (usize, &E
     })
 }
 
+const LOGS_HINT: &str = "The logs at the time shown. “Stored” means that the server has the entry but does not show it \
+    to readers yet. “Confirmed” means that the client was told that its write is saved.";
+const LOG_FORMATS_HINT: &str = "An entry can hold a statement, rows or bytes. Compare them in the lab on ";
+const REPLICATION_LOG: &str = "replication logs";
+
 /// Renders the table of logs at time `at`.
 pub fn log_panel(config: &LeaderConfig, at: Tick) -> Html {
     let logs = logs(config, at);
     let n = logs.iter().map(Vec::len).max().unwrap_or_default();
     let first = n.saturating_sub(SHOWN_MAX);
     let indices = (first..n).map(|at| text((at + 1).to_string()));
-    let columns: Vec<Html> = std::iter::once(text(strings::INDEX)).chain(indices).collect();
+    let columns: Vec<Html> = std::iter::once(text("Entry")).chain(indices).collect();
     let row = |(id, log): (u8, &Vec<Vec<EntryView>>)| {
         let cells = (first..n).map(|at| log.get(at).map_or_else(Html::default, |cells| entry(cells)));
         Row { class: "", name: text(display_name(Endpoint::Replica(id))), cells: cells.collect() }
     };
     let rows = (0..).zip(&logs).map(row).collect();
-    let explanation = if n == 0 { strings::NO_ENTRY } else { strings::LOGS_HINT };
+    let explanation = if n == 0 { "The logs are still empty." } else { LOGS_HINT };
     let elsewhere = html! {
-        <p>{ strings::LOG_FORMATS_HINT }<Link to={Route::lab("replication_log")}>{ strings::REPLICATION_LOG }</Link>{ "." }</p>
+        <p>{ LOG_FORMATS_HINT }<Link to={Route::lab("replication_log")}>{ REPLICATION_LOG }</Link>{ "." }</p>
     };
     panel("logs", strings::LOGS, vec![table(strings::LOGS, &columns, rows), hint(explanation), elsewhere])
 }
@@ -119,9 +124,20 @@ fn entry(cells: &[EntryView]) -> Html {
         html! {
             <span key={at} class={classes!(class, cell.is_acked.then_some("told"))}>
                 <b>{ &cell.text }</b>
-                <small>{ strings::entry(cell) }</small>
+                <small>{ describe_entry(cell) }</small>
             </span>
         }
     };
     html! { <>{ for cells.iter().enumerate().map(one) }</> }
+}
+
+/// Describes the status of a log entry: `term 1, stored, ✓ confirmed`.
+fn describe_entry(cell: &EntryView) -> String {
+    let status = match cell.status {
+        EntryStatus::Applied => "applied",
+        EntryStatus::Stored => "stored",
+        EntryStatus::Discarded => "✗ discarded",
+    };
+    let confirmed = if cell.is_acked { ", ✓ confirmed" } else { "" };
+    format!("term {}, {status}{confirmed}", cell.term)
 }

@@ -239,33 +239,35 @@ impl SimConfig for LeaderConfig {
     }
 }
 
+const LAG_HINT: &str = "10ms, 5ms..40ms (uniform), exp 10ms (exponential)";
+
 impl Config for LeaderConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         live_params::live_setting(),
-        row("followers", strings::FOLLOWERS_LABEL, &SliderSetting { lens: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
-        row("acks", strings::ACKS_LABEL, &SliderSetting { lens: lens!(acks), min: 0, max: |config| config.followers }),
+        row("followers", "Followers", &SliderSetting { lens: FOLLOWERS, min: 1, max: |_| FOLLOWERS_MAX }),
         row(
-            "kafka",
-            strings::KAFKA_LABEL,
-            &ChoiceSetting { lens: KAFKA, choices: PRODUCER_ACKS, name: strings::kafka },
-        )
-        .advanced("replacing"),
+            "acks",
+            "Synchronous followers",
+            &SliderSetting { lens: lens!(acks), min: 0, max: |config| config.followers },
+        ),
+        row("kafka", "Kafka’s acks", &ChoiceSetting { lens: KAFKA, choices: PRODUCER_ACKS, name: kafka_label })
+            .advanced("replacing"),
         row(
             "minisr",
-            strings::MIN_IN_SYNC_LABEL,
+            "Kafka’s minimum of in-sync replicas",
             &SliderSetting { lens: lens!(min_in_sync), min: 1, max: |config| config.followers + 1 },
         )
         .advanced("replacing"),
         row(
             "maxlag",
-            strings::MAX_LAG_LABEL,
+            "Kafka’s maximum lag of an in-sync replica",
             &DurationSetting { lens: lens!(max_lag), min: DURATION_RANGE.0, max: DURATION_RANGE.1 },
         )
         .advanced("replacing"),
         row(
             "lag",
-            strings::LAG_LABEL,
+            "Replication lag: delay before a follower applies an entry",
             &TextSetting {
                 lens: lens!(lag),
                 parse: parse_latency,
@@ -273,10 +275,14 @@ impl Config for LeaderConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LAG_HINT),
-        row("apply", strings::APPLY_LABEL, &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: strings::apply })
-            .advanced("reading"),
-        row("reads", strings::READS_LABEL, &ChoiceSetting { lens: lens!(reads), choices: READS, name: strings::reads }),
+        .hint(LAG_HINT),
+        row(
+            "apply",
+            "Followers apply entries",
+            &ChoiceSetting { lens: lens!(apply), choices: APPLY, name: apply_label },
+        )
+        .advanced("reading"),
+        row("reads", "Reads are answered by", &ChoiceSetting { lens: lens!(reads), choices: READS, name: reads_label }),
         row(
             "reader",
             strings::READER_LABEL,
@@ -284,49 +290,49 @@ impl Config for LeaderConfig {
         ),
         row(
             "visible",
-            strings::VISIBILITY_LABEL,
-            &ChoiceSetting { lens: lens!(hides_unacknowledged), choices: VISIBILITY, name: strings::visibility },
+            "The leader shows a write to readers",
+            &ChoiceSetting { lens: lens!(hides_unacknowledged), choices: VISIBILITY, name: visibility_label },
         )
         .advanced("reading"),
         row(
             "ask",
-            strings::ROUTING_LABEL,
-            &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: strings::routing },
+            "Clients send requests to",
+            &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: routing_label },
         ),
         row(
             "failover",
-            strings::FAILOVER_LABEL,
-            &ChoiceSetting { lens: lens!(has_failover), choices: OFF_ON, name: strings::failover },
+            "Failover",
+            &ChoiceSetting { lens: lens!(has_failover), choices: OFF_ON, name: failover_label },
         ),
         row(
             "ping",
-            strings::PING_LABEL,
+            "Heartbeat interval",
             &DurationSetting { lens: lens!(failover.ping), min: DURATION_RANGE.0, max: DURATION_RANGE.1 },
         ),
         row(
             "timeout",
-            strings::TIMEOUT_LABEL,
+            "Timeout before followers suspect the leader",
             &DurationSetting { lens: lens!(failover.timeout), min: DURATION_RANGE.0, max: DURATION_RANGE.1 },
         ),
         row(
             "majority",
-            strings::MAJORITY_LABEL,
-            &ChoiceSetting { lens: lens!(failover.majority), choices: OFF_ON, name: strings::majority },
+            "An election needs",
+            &ChoiceSetting { lens: lens!(failover.majority), choices: OFF_ON, name: majority_label },
         ),
         row(
             "fencing",
-            strings::FENCING_LABEL,
-            &ChoiceSetting { lens: lens!(failover.fencing), choices: OFF_ON, name: strings::fencing },
+            "Fencing",
+            &ChoiceSetting { lens: lens!(failover.fencing), choices: OFF_ON, name: fencing_label },
         ),
         row(
             "rivals",
-            strings::RIVALS_LABEL,
-            &ChoiceSetting { lens: lens!(isolates_leaders), choices: RIVALS, name: strings::rivals },
+            "In a split brain, the two leaders",
+            &ChoiceSetting { lens: lens!(isolates_leaders), choices: RIVALS, name: rivals_label },
         )
         .link_only("replacing"),
         row(
             "standby",
-            strings::STANDBY_LABEL,
+            "New leader’s start-up time",
             &TextSetting {
                 lens: lens!(failover.startup),
                 parse: parse_standby,
@@ -335,16 +341,16 @@ impl Config for LeaderConfig {
             },
         )
         .advanced("replacing")
-        .hint(strings::STANDBY_HINT),
+        .hint("hot for a hot standby, or a time such as 60ms for a cold one"),
         row(
             "service",
-            strings::SERVICE_LABEL,
+            "Leader’s service time per write",
             &DurationSetting { lens: lens!(service), min: Tick::ZERO, max: SERVICE_MAX },
         )
         .advanced("replacing"),
         row(
             "lat",
-            strings::LATENCY_LABEL,
+            "Message latency",
             &TextSetting {
                 lens: lens!(latency),
                 parse: parse_latency,
@@ -352,9 +358,9 @@ impl Config for LeaderConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LAG_HINT),
-        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }).advanced("network"),
-        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }).advanced("network"),
+        .hint(LAG_HINT),
+        row("loss", "Lost messages, in percent", &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        row("dup", "Duplicated messages, in percent", &PercentSetting { lens: lens!(duplication) }).advanced("network"),
         scenario::seed().advanced("network"),
         scenario::steps(),
         scenario::at(),
@@ -362,6 +368,58 @@ impl Config for LeaderConfig {
     ];
 
     fingerprint_field!(scenario.trace);
+}
+
+fn kafka_label(acks: Option<ProducerAcks>) -> &'static str {
+    match acks {
+        None => "off: a fixed number of followers",
+        Some(ProducerAcks::Leader) => "acks=1: the leader alone",
+        Some(_) => "acks=all: every in-sync replica",
+    }
+}
+
+fn apply_label(apply: Apply) -> &'static str {
+    match apply {
+        Apply::InOrder => "in the order of the log",
+        Apply::PerKey => "in order for each key only",
+    }
+}
+
+fn reads_label(reads: Reads) -> &'static str {
+    match reads {
+        Reads::Any => "any server",
+        Reads::Leader => "the leader",
+        Reads::OwnFromLeader => "the leader, if the client has written the key",
+        Reads::WaitForVersion => "any server that has what the client saw",
+    }
+}
+
+fn visibility_label(hides_unacknowledged: bool) -> &'static str {
+    if hides_unacknowledged { "once it is acknowledged" } else { "at once" }
+}
+
+fn routing_label(routing: Routing) -> &'static str {
+    match routing {
+        Routing::Own => "their own server",
+        Routing::Sticky => "their own server, until it fails",
+        Routing::Rotate => "each server in turn",
+    }
+}
+
+fn failover_label(is_on: bool) -> &'static str {
+    if is_on { "the followers elect a new leader" } else { "off: A is always the leader" }
+}
+
+fn majority_label(is_on: bool) -> &'static str {
+    if is_on { "a majority of all servers" } else { "only the servers that it can reach" }
+}
+
+fn fencing_label(is_on: bool) -> &'static str {
+    if is_on { "on: an old leader is refused and steps down" } else { "off: an old leader continues to lead" }
+}
+
+fn rivals_label(are_isolated: bool) -> &'static str {
+    if are_isolated { "ignore each other" } else { "replicate to each other" }
 }
 
 /// Query value for a hot standby, which serves immediately.

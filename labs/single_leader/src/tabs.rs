@@ -85,8 +85,8 @@ fn failover_tab(page: &LeaderPage) -> Html {
 pub fn action_menu(page: &LeaderPage) -> Html {
     let key = parse_builtin("x");
     let operations = [
-        ClientOpButton { label: strings::WRITE, key, action: None },
-        ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
+        ClientOpButton { label: "Write x", key, action: None },
+        ClientOpButton { label: "Read x", key, action: Some(Command::Read) },
     ];
     page.action_menu(
         &MenuOptions { operations: &operations, slow: Tick::from_millis(20), skew_us: None },

@@ -34,7 +34,7 @@ static PAGE_SPEC: TimelinePageSpec<StormConfig> = TimelinePageSpec {
 };
 
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::RUNNING,
+    running: "Simulating the run …",
     stopped: strings::STOPPED,
     stop: strings::STOP,
     resume: strings::RESUME,
@@ -137,9 +137,9 @@ pub fn static_view(config: &StormConfig, viewport: Viewport) -> Html {
 /// Says why the picture takes no more presses. It is empty if there is no such limit.
 fn press_limit(config: &StormConfig, playhead: &Playhead) -> &'static str {
     if config.presses.len() >= PRESSES_MAX {
-        strings::TOO_MANY_PRESSES
+        " This run has as many presses as it can hold. Undo one, or start again."
     } else if playhead.at >= RUN_MAX {
-        strings::RUN_AT_LIMIT
+        " The run cannot get any longer. To press the server, move the time slider back."
     } else {
         ""
     }

@@ -8,12 +8,14 @@ use faultline_ui::widgets::{dynamic_text, paragraph, placeholder};
 use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
-use super::editor::Editor;
+use super::editor::{Editor, PROGRAM};
 use super::link::fits_address;
 use super::results::Results;
 use super::state::EditorState;
 use super::storage::TaskStore;
-use super::{edits, help, search, strings, versions};
+use super::{edits, help, search, versions};
+
+const OTHER_TAB: &str = "This program was changed in another tab";
 
 pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, playhead: &Playhead) -> Html {
     let params = &*state.params;
@@ -25,15 +27,15 @@ pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, 
     let replace = edits::save_and_show(state, TaskStore::replace);
 
     html! {
-        <section class="code" aria-label={strings::PROGRAM}>
+        <section class="code" aria-label={PROGRAM}>
             { help::program_notes(params, own_program, &replace) }
             <Editor {document} program={params.program.source.clone()} {error} on_input={edits::on_input(state)} />
             { why_unsaved(state).map_or_else(placeholder, |why| notice("Your changes are not saved", paragraph(why))) }
-            { store.note.get().map_or_else(placeholder, |note| notice(strings::OTHER_TAB, paragraph(note))) }
+            { store.note.get().map_or_else(placeholder, |note| notice(OTHER_TAB, paragraph(note))) }
             <p class="actions">
                 <button type="button" class="primary" disabled={params.program.needs_rewrite}
                     onclick={search::on_toggle(state, playhead.on_run())}>
-                    { dynamic_text(if state.is_searching() { strings::STOP } else { strings::SEARCH }) }
+                    { dynamic_text(if state.is_searching() { "Stop" } else { "Find a run that breaks this" }) }
                 </button>
                 { help::reset_buttons(params, &saved, &replace) }
             </p>
@@ -44,11 +46,16 @@ pub fn view(state: &EditorState, error: Option<ScriptError>, results: &Results, 
     }
 }
 
+const NOT_SAVED: &str = "This page cannot use the browser’s storage, and the program is too long for the page’s link. \
+    Copy its text before you reload or leave.";
+
 /// Returns why the user's changes would be lost on a reload, if they would.
 fn why_unsaved(state: &EditorState) -> Option<&'static str> {
     match state.store().error()? {
-        StorageError::Full => Some(strings::STORAGE_FULL),
-        StorageError::Blocked => (!fits_address(&state.params, *state.is_from_link)).then_some(strings::NOT_SAVED),
+        StorageError::Full => {
+            Some("The browser’s storage is full. Copy the program’s text before you leave, or free some space.")
+        }
+        StorageError::Blocked => (!fits_address(&state.params, *state.is_from_link)).then_some(NOT_SAVED),
     }
 }
 

@@ -12,7 +12,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::CustomEvent;
 use yew::prelude::*;
 
-use super::{api, strings};
+use super::api;
+
+pub const PROGRAM: &str = "Program";
 
 /// Path of the element's script, relative to the wasm bundle's folder.
 const SCRIPT: &str = "worker/editor.js";
@@ -25,6 +27,9 @@ pub struct EditorProps {
     pub error: Option<ScriptError>,
     pub on_input: Callback<String>,
 }
+
+const KEYS: &str = "Tab indents. To leave the editor, press Escape and then Tab.";
+const NO_EDITOR: &str = "The editor could not be loaded. Check your connection, and reload the page.";
 
 #[component]
 pub fn Editor(EditorProps { document, program, error, on_input }: &EditorProps) -> Html {
@@ -44,12 +49,12 @@ pub fn Editor(EditorProps { document, program, error, on_input }: &EditorProps) 
         <div class="program">
             <faultline-editor ref={element} translate="no" data-program={program.clone()}
                 data-error-line={error_line.to_string()} data-document={document.clone()}
-                data-error={error_text.to_owned()} data-label={strings::PROGRAM} data-keys={strings::KEYS}
+                data-error={error_text.to_owned()} data-label={PROGRAM} data-keys={KEYS}
                 data-api={api::completions()}>
                 <pre>{ dynamic_text(program.clone()) }</pre>
             </faultline-editor>
             <p class="hidden-name" data-announce="">{ dynamic_text(announcement) }</p>
-            if *has_failed { { error_message(strings::NO_EDITOR) } } else { { placeholder() } }
+            if *has_failed { { error_message(NO_EDITOR) } } else { { placeholder() } }
         </div>
     }
 }

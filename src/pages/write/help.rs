@@ -5,8 +5,11 @@ use faultline_study::programs::{Program, SavedProgram};
 use faultline_ui::widgets::{button, dynamic_text, paragraph, placeholder};
 use yew::prelude::*;
 
+use super::api;
 use super::params::EditorParams;
-use super::{api, strings};
+
+pub const NEEDS_REWRITE: &str = "This program is in Faultline’s old language, and must be rewritten in JavaScript \
+    before it can run. For example, a missing value is not 0: write disk[key]?.version ?? 0.";
 
 /// Renders a button that replaces the program.
 fn replace_button(label: &'static str, program: Program, replace: &Callback<Program>) -> Html {
@@ -19,11 +22,19 @@ pub fn reset_buttons(params: &EditorParams, saved: &SavedProgram, replace: &Call
     let previous = saved.previous.clone().filter(|previous| *previous != params.program);
     html! {
         <>
-            if params.program != starter { { replace_button(strings::RESET_PROGRAM, starter, replace) } } else { { placeholder() } }
-            { for previous.map(|previous| replace_button(strings::RESTORE, previous, replace)) }
+            if params.program != starter {
+                { replace_button("Start again", starter, replace) }
+            } else {
+                { placeholder() }
+            }
+            { for previous.map(|previous| replace_button("Restore my previous program", previous, replace)) }
         </>
     }
 }
+
+const FROM_LINK: &str =
+    "This program came from a link. Your changes to it are saved under “Other versions”, so your own program is safe.";
+const REWRITTEN: &str = "I have rewritten it";
 
 /// Renders the notes above the editor. `own` is the user's saved program, if the page shows one from a link instead.
 pub fn program_notes(params: &EditorParams, own: Option<Program>, replace: &Callback<Program>) -> Html {
@@ -32,14 +43,14 @@ pub fn program_notes(params: &EditorParams, own: Option<Program>, replace: &Call
         <div class="program-notes">
             { for own.map(|own| html! {
                 <p key="link">
-                    { strings::FROM_LINK }{ " " }
-                    { replace_button(strings::OPEN_OWN, own, replace) }{ " " }
-                    { replace_button(strings::ADOPT, params.program.clone(), replace) }
+                    { FROM_LINK }{ " " }
+                    { replace_button("Open my program", own, replace) }{ " " }
+                    { replace_button("Save this one instead", params.program.clone(), replace) }
                 </p>
             }) }
             { for needs_rewrite.then(|| html! {
                 <p key="rewrite" data-announce="">
-                    { strings::NEEDS_REWRITE }{ " " }{ replace_button(strings::REWRITTEN, Program::new(source), replace) }
+                    { NEEDS_REWRITE }{ " " }{ replace_button(REWRITTEN, Program::new(source), replace) }
                 </p>
             }) }
         </div>
@@ -54,19 +65,19 @@ pub fn help(params: &EditorParams, replace: &Callback<Program>) -> Html {
             if !params.task.is_custom() {
                 { needed_functions(challenge) }
                 <details class="hint-of-task" key={format!("hint {}", challenge.name)}>
-                    <summary>{ strings::HINT }</summary>
+                    <summary>{ "Hint" }</summary>
                     <p>{ dynamic_text(challenge.hint) }</p>
                 </details>
                 <details class="solution" key={format!("solution {}", challenge.name)}>
-                    <summary>{ strings::SOLUTION }</summary>
+                    <summary>{ "Show a solution" }</summary>
                     <pre tabindex="0"><code>{ challenge.solution }</code></pre>
-                    { replace_button(strings::RUN_SOLUTION, Program::new(challenge.solution), replace) }
+                    { replace_button("Run it", Program::new(challenge.solution), replace) }
                 </details>
             } else {
                 { placeholder() }
             }
             <details key="language">
-                <summary>{ strings::REFERENCE }</summary>
+                <summary>{ "Server API and rules" }</summary>
                 <div class="language">
                     { for api::RULES.map(paragraph) }
                     { for api::SECTIONS.map(|(heading, entries)| reference_section(heading, entries)) }
@@ -81,7 +92,7 @@ fn needed_functions(challenge: &Challenge) -> Html {
     let needed = api::entries().filter(|(signature, _)| challenge.features.contains(&api::name(signature)));
     html! {
         <div class="needed">
-            <h3>{ strings::NEEDED }</h3>
+            <h3>{ "Useful in this challenge" }</h3>
             <dl>{ for needed.map(row) }</dl>
         </div>
     }

@@ -16,8 +16,6 @@ use faultline_viz::names::Names;
 use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
-use super::strings;
-
 /// Maximum number of columns. Only the latest are shown.
 const COLUMNS_MAX: usize = 60;
 const CLIENT_NAMES: [&str; 3] = ["Ana", "Ben", "Cleo"];
@@ -53,14 +51,14 @@ pub fn history_table(transcript: &Transcript, playhead: &Playhead) -> Html {
     let cells = history_cells(transcript, playhead.at);
     let latest = &cells[cells.len().saturating_sub(COLUMNS_MAX)..];
     html! {
-        <div class="felt" role="group" aria-label={strings::HISTORY}>
+        <div class="felt" role="group" aria-label="History of requests and faults">
             <table><tbody>{ for (0..=N_CLIENTS).map(|row| table_row(row, latest, playhead)) }</tbody></table>
         </div>
     }
 }
 
 fn table_row(row: u8, cells: &[HistoryCell], playhead: &Playhead) -> Html {
-    let name = CLIENT_NAMES.get(usize::from(row)).copied().unwrap_or(strings::FAULTS);
+    let name = CLIENT_NAMES.get(usize::from(row)).copied().unwrap_or("Faults");
     let columns = cells.iter().enumerate().map(|(column, cell)| {
         let button = (cell.row == row).then(|| button(cell, playhead));
         let class = (cell.at > playhead.at).then_some("later");
@@ -97,7 +95,7 @@ fn button(cell: &HistoryCell, playhead: &Playhead) -> Html {
     };
     // Start with the visible text, because voice control users say what they see.
     let visible_text = [value.as_str(), status_label].join(" ");
-    let label = format!("{}: {sentence} {}", visible_text.trim(), strings::SHOW_MOMENT);
+    let label = format!("{}: {sentence} Show this moment.", visible_text.trim());
     html! {
         <button type="button" {class} aria-label={label} aria-current={is_current} {onclick}>
             <b>{ dynamic_text(value.clone()) }</b>{ " " }<small>{ dynamic_text(status_label.clone()) }</small>

@@ -11,8 +11,9 @@ use faultline_ui::widgets::{button, checkbox, hint, paragraph, select};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use super::help::NEEDS_REWRITE;
+use super::link::TOO_LONG;
 use super::params::{EditorParams, QUESTION_MAX, Task};
-use super::strings;
 use crate::pages::teach::package_maker::{PackageMaker, use_package_maker};
 use crate::pages::teach::packages::{CHALLENGES_QUERY, STANDARDS};
 
@@ -94,6 +95,10 @@ fn use_draft(task: &Task) -> UseStateHandle<HomeworkOptions> {
     options
 }
 
+const HOMEWORK_LEAD: &str =
+    "Adapt the task, and give students the link or embed it in a course page. Both contain the whole task.";
+const WITH_PROGRAM: &str = "Students start from the program in the editor";
+
 /// The homework section, with its form.
 #[component]
 pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
@@ -128,18 +133,18 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
 
     let form = html! {
         <div class="homework">
-            { paragraph(strings::HOMEWORK_LEAD) }
+            { paragraph(HOMEWORK_LEAD) }
             <label class="field">
                 <span>{ "What students read" }</span>
                 <textarea rows="3" maxlength={QUESTION_MAX.to_string()} value={question} oninput={on_question} />
             </label>
             { guarantee_select(challenge, &task, on_guarantee) }
-            { checkbox("program", strings::WITH_PROGRAM.to_owned(), options.has_program, on_program) }
-            { checkbox("run", strings::WITH_RUN.to_owned(), options.has_run, on_run) }
+            { checkbox("program", WITH_PROGRAM.to_owned(), options.has_program, on_program) }
+            { checkbox("run", "Their program must also pass the run on display".to_owned(), options.has_run, on_run) }
             if query.len() > QUERY_MAX {
-                { hint(strings::TOO_LONG) }
+                { hint(TOO_LONG) }
             } else if options.has_program && params.program.needs_rewrite {
-                { hint(strings::NEEDS_REWRITE) }
+                { hint(NEEDS_REWRITE) }
             } else {
                 { share_actions(&site, query) }
             }
@@ -148,7 +153,7 @@ pub fn Homework(HomeworkProps { params }: &HomeworkProps) -> Html {
     };
     html! {
         <details class="for-teachers">
-            <summary>{ strings::HOMEWORK }</summary>
+            <summary>{ "Set it as homework" }</summary>
             { form }
         </details>
     }
@@ -184,7 +189,7 @@ fn package_buttons(maker: &PackageMaker, challenge: &Challenge) -> Html {
 
     html! {
         <div class="courses on-a-host">
-            { paragraph(strings::PACKAGES) }
+            { paragraph("Download the unchanged challenge as a course package that reports a score:") }
             <p class="actions">
                 { for downloads }
                 <Link to={Route::OwnCourse} query={CHALLENGES_QUERY}>{ "Package all challenges" }</Link>

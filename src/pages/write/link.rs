@@ -12,8 +12,10 @@ use gloo::timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::DEBOUNCE_MS;
 use super::params::{EditorParams, Task};
-use super::{DEBOUNCE_MS, strings};
+
+pub const TOO_LONG: &str = "This program is too long for a link. Shorten it, or copy its text instead.";
 
 /// The longest query for the address bar. Many hosts reject a longer URL when the page is reloaded.
 const ADDRESS_MAX: usize = 7_500;
@@ -78,14 +80,18 @@ pub fn copy_link_button(params: &EditorParams, site: &Site, copy_status: &UseSta
     let onclick = Callback::from(move |_: MouseEvent| {
         let query = params.to_query();
         if query.len() > QUERY_MAX {
-            return copy_status.set(strings::TOO_LONG);
+            return copy_status.set(TOO_LONG);
         }
         let url = site.href(&Route::ProtocolEditor, &query);
         let url = browser::absolute_url(&url);
         let copy_status = copy_status.clone();
         spawn_local(async move {
-            copy_status.set(if browser::copy(&url).await.is_ok() { strings::COPIED } else { strings::NOT_COPIED });
+            copy_status.set(if browser::copy(&url).await.is_ok() {
+                "Link copied. It contains your program and this run."
+            } else {
+                "The browser did not allow copying. Copy the address of this page instead."
+            });
         });
     });
-    button(strings::COPY, onclick)
+    button("Copy link", onclick)
 }

@@ -31,7 +31,6 @@ mod run_view;
 mod search;
 mod state;
 mod storage;
-mod strings;
 mod versions;
 mod worker_client;
 
@@ -90,6 +89,8 @@ pub fn ProtocolEditorPage() -> Html {
     page(&state, *worker_state.is_available, code_html, run_html)
 }
 
+const NO_WORKER: &str = "The JavaScript engine could not be loaded. Check your connection, and reload the page.";
+
 /// Renders the task above the two columns.
 fn page(state: &EditorState, has_worker: bool, code: Html, run: Html) -> Html {
     let task = &state.params.task;
@@ -107,7 +108,7 @@ fn page(state: &EditorState, has_worker: bool, code: Html, run: Html) -> Html {
             { query_warnings(&state.initial.warnings) }
             <h2 class="question">{ dynamic_text(task.question().to_owned()) }</h2>
             if !has_worker {
-                { notice("Your program cannot run", paragraph(strings::NO_WORKER)) }
+                { notice("Your program cannot run", paragraph(NO_WORKER)) }
             } else {
                 { placeholder() }
             }

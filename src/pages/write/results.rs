@@ -2,19 +2,21 @@
 
 use faultline_model::sim::trace::Recording;
 use faultline_platform::embed;
+use faultline_platform::format::format_thousands;
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;
 use faultline_script::challenges::{CHALLENGES, Challenge};
+use faultline_script::search::{SearchMethod, SearchResult};
 use faultline_script::transcript::Transcript;
 use faultline_study::programs::SavedProgram;
 use faultline_ui::widgets::{button, dynamic_text, paragraph, placeholder};
+use faultline_viz::captions::with_display_names;
 use yew::prelude::*;
 
 use super::history_table::history_sentences;
 use super::params::{EditorParams, Task};
 use super::run::WorkerState;
 use super::state::{EditorState, SearchState};
-use super::strings;
 
 /// How many requests and faults of a failing run the panel lists.
 const N_SENTENCES: usize = 4;
@@ -32,6 +34,12 @@ pub struct Results<'a> {
     /// Plays the displayed run.
     on_watch: Callback<MouseEvent>,
 }
+
+/// The first and last checks. The challenge's own requirements come between them.
+const ANSWERS: &str = "The example run, which has no faults, passes.";
+const SEARCHING: &str = "Searching for a counterexample …";
+const WATCH: &str = "Watch it happen";
+const FIX: &str = "Change the program so that this cannot happen. It runs again as you type.";
 
 impl<'a> Results<'a> {
     pub fn new(state: &'a EditorState, worker_state: &'a WorkerState, on_watch: Callback<MouseEvent>) -> Results<'a> {
@@ -58,15 +66,15 @@ impl<'a> Results<'a> {
         let transcript = self.transcript;
         let availability = self.task.challenge.availability;
 
-        let mut items = vec![self.run_check(strings::ANSWERS, transcript.happy_path_failure.as_ref())];
+        let mut items = vec![self.run_check(ANSWERS, transcript.happy_path_failure.as_ref())];
         if !availability.is_empty() {
             items.push(self.run_check(availability, transcript.availability_failure.as_ref()));
         }
         items.push(self.goal_check());
-        items.push(check_item(strings::SEARCHED, self.search_passed(), String::new()));
+        items.push(check_item("The search finds no run that breaks the program.", self.search_passed(), String::new()));
 
         html! {
-            <section class="results" aria-label={strings::RESULTS}>
+            <section class="results" aria-label="Results">
                 <ul>{ for items }</ul>
                 <div data-announce="">{ self.next_step() }</div>
             </section>
@@ -90,12 +98,12 @@ impl<'a> Results<'a> {
             return check_item(text, None, String::new());
         }
         if let Some(failure) = failure {
-            return check_item(text, Some(false), strings::failure_message(0, failure));
+            return check_item(text, Some(false), failure_message(0, failure));
         }
 
         // One run does not prove a property, so the tick names its scope until the search has passed.
-        let is_proved = text == strings::ANSWERS || self.search_passed() == Some(true);
-        let scope = if is_proved { "" } else { strings::IN_THIS_RUN };
+        let is_proved = text == ANSWERS || self.search_passed() == Some(true);
+        let scope = if is_proved { "" } else { "(In this run only.)" };
         check_item(text, Some(true), scope.to_owned())
     }
 
@@ -105,14 +113,13 @@ impl<'a> Results<'a> {
             SearchState::Idle => self.advice(),
             SearchState::Running(permille) => html! {
                 <p key="search">
-                    { strings::SEARCHING }{ " " }
-                    <progress max="1000" value={permille.to_string()} aria-label={strings::SEARCHING} />
+                    { SEARCHING }{ " " }
+                    <progress max="1000" value={permille.to_string()} aria-label={SEARCHING} />
                 </p>
             },
             SearchState::Finished(result) => {
-                let violation =
-                    result.found.as_ref().map(|found| strings::failure_message(0, &found.failure.to_string()));
-                self.search_outcome(strings::search_result(result), violation)
+                let violation = result.found.as_ref().map(|found| failure_message(0, &found.failure.to_string()));
+                self.search_outcome(search_result(result), violation)
             }
         }
     }
@@ -144,14 +151,18 @@ impl<'a> Results<'a> {
             return html! { <div key="next"></div> };
         }
         if self.is_outdated || transcript.is_aborted {
-            return html! { <div key="next">{ paragraph(strings::FIX_ERROR) }</div> };
+            return html! { <div key="next">{ paragraph("Fix the error. The program runs again as you type.") }</div> };
         }
         if transcript.failure.is_some() {
             return html! { <div key="fix">{ self.fix_prompt() }</div> };
         }
 
         // With faults, the program now passes the counterexample that it failed before.
-        let text = if self.is_fault_free { strings::BEGIN } else { strings::FIXED };
+        let text = if self.is_fault_free {
+            "Every server runs this program. Press the button to search for faults that break it."
+        } else {
+            "The program passes this run. Press the button to search for another."
+        };
         html! { <div key="next">{ paragraph(text) }</div> }
     }
 
@@ -159,14 +170,27 @@ impl<'a> Results<'a> {
     fn fix_prompt(&self) -> Html {
         let mut sentences = history_sentences(self.transcript);
         let first: Vec<String> = sentences.by_ref().take(N_SENTENCES).collect();
-        let rest = sentences.next().map(|_| strings::RUN_GOES_ON.to_owned());
+        let rest = sentences.next().map(|_| "The history table shows the rest.".to_owned());
         html! {
             <>
-                <ol class="failing-run" aria-label={strings::FAILING_RUN}>
+                <ol class="failing-run" aria-label="The failing run">
                     { for first.into_iter().chain(rest).map(|sentence| html! { <li>{ dynamic_text(sentence) }</li> }) }
                 </ol>
-                <p class="mend">{ button(strings::WATCH, self.on_watch.clone()) }{ " " }{ dynamic_text(strings::FIX) }</p>
+                <p class="mend">{ button(WATCH, self.on_watch.clone()) }{ " " }{ dynamic_text(FIX) }</p>
             </>
+        }
+    }
+}
+
+/// Describes the result of a counterexample search, without the failure itself.
+fn search_result(SearchResult { found, n_runs }: &SearchResult) -> String {
+    match found.as_ref().map(|counterexample| counterexample.method) {
+        Some(SearchMethod::Shortest) => "The program fails even without faults.".to_owned(),
+        Some(SearchMethod::Random) => "Random testing found a counterexample.".to_owned(),
+        Some(SearchMethod::Prepared) => "The search found a counterexample.".to_owned(),
+        None => {
+            let runs = format_thousands((*n_runs).into());
+            format!("Your program passed {runs} runs. This is not a proof: another run may still break it.")
         }
     }
 }
@@ -180,16 +204,25 @@ fn check_item(text: &'static str, is_ok: Option<bool>, detail: String) -> Html {
     html! {
         <li key={text} {class}>
             <span class="sign" aria-hidden="true">{ dynamic_text(symbol) }</span>
-            <span class="hidden-name">{ dynamic_text(strings::check_status(is_ok)) }</span>
+            <span class="hidden-name">{ dynamic_text(check_status(is_ok)) }</span>
             { text }{ " " }<span class="why">{ dynamic_text(detail) }</span>
         </li>
+    }
+}
+
+/// Returns a check's status for screen readers.
+fn check_status(is_ok: Option<bool>) -> &'static str {
+    match is_ok {
+        Some(true) => "Passed:",
+        Some(false) => "Failed:",
+        None => "Not checked yet:",
     }
 }
 
 /// Renders the challenge's takeaway and a link to the next one.
 fn solved(task: &Task) -> Html {
     if task.is_custom() {
-        return html! { <div class="solved">{ paragraph(strings::HAND_IN) }</div> };
+        return html! { <div class="solved">{ paragraph("To hand in your program, copy the link.") }</div> };
     }
 
     let mut from_this = CHALLENGES.iter().skip_while(|other| other.name != task.challenge.name);
@@ -221,7 +254,7 @@ pub fn challenge_nav(task: Option<&Task>, saved_programs: &[SavedProgram]) -> Ht
 
     html! {
         <div class="write-nav">
-            <nav class="ladder" aria-label={strings::CHALLENGES}><ol>{ for items }</ol></nav>
+            <nav class="ladder" aria-label="Challenges"><ol>{ for items }</ol></nav>
             <Link to={Route::Play} is_nav=true>{ Route::Play.title() }</Link>
         </div>
     }
@@ -234,9 +267,9 @@ fn challenge_item(number: usize, challenge: &Challenge, saved: Option<&SavedProg
 
     let mark = if is_solved { "✓".to_owned() } else { number.to_string() };
     let (class, progress) = if is_solved {
-        ("done", strings::SOLVED)
+        ("done", "solved")
     } else if is_started {
-        ("begun", strings::STARTED)
+        ("begun", "started")
     } else {
         ("open", "")
     };
@@ -248,5 +281,25 @@ fn challenge_item(number: usize, challenge: &Challenge, saved: Option<&SavedProg
                 <span class="hidden-name">{ dynamic_text(progress) }</span>
             </Link>
         </li>
+    }
+}
+
+/// Formats a violation (`line` 0) or a runtime error, using the servers' display names.
+pub fn failure_message(line: u16, text: &str) -> String {
+    let end = if text.ends_with(['.', '?', '!']) { "" } else { "." };
+    match line {
+        0 => format!("{}{end}", with_display_names(text)),
+        line => format!("A server stopped at line {line}. {text}{end}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn violations_use_display_names_and_errors_keep_the_users_names() {
+        assert_eq!(failure_message(0, "x is 1 at r0, and nothing at r1"), "x is 1 at A, and nothing at B.");
+        assert_eq!(failure_message(3, "r0 is not defined."), "A server stopped at line 3. r0 is not defined.");
     }
 }

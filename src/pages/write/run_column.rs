@@ -6,14 +6,16 @@ use faultline_ui::widgets::{button, dynamic_text, placeholder};
 use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
+use super::edits;
 use super::homework::Homework;
 use super::link::copy_link_button;
 use super::run_view::RunView;
 use super::state::{EditorState, SearchState};
-use super::{edits, strings};
 
 /// DOM id of the run view.
 const RUN_VIEW_ID: &str = "what-happens";
+
+const SERVER_STATE: &str = "Each server's disk and memory";
 
 pub fn view(state: &EditorState, run_view: &RunView, site: &Site, copy_status: &UseStateHandle<&'static str>) -> Html {
     html! {
@@ -23,11 +25,11 @@ pub fn view(state: &EditorState, run_view: &RunView, site: &Site, copy_status: &
             { run_view.console() }
             { run_view.narration() }
             <p class="actions">
-                { button(strings::RESET_SCENARIO, edits::on_reset_scenario(state)) }
+                { button("Remove all faults", edits::on_reset_scenario(state)) }
                 { copy_link_button(&state.params, site, copy_status) }
             </p>
             <p data-announce="" class="hint">{ dynamic_text(**copy_status) }</p>
-            <details class="kept"><summary>{ strings::SERVER_STATE }</summary>{ run_view.state_table() }</details>
+            <details class="kept"><summary>{ SERVER_STATE }</summary>{ run_view.state_table() }</details>
             if !embed::is_embedded() {
                 <Homework key={state.params.task.id()} params={(*state.params).clone()} />
             } else {

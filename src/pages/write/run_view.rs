@@ -27,7 +27,7 @@ use faultline_viz::playback::trace_index::TraceIndex;
 use yew::prelude::*;
 
 use super::history_table::{history_sentences, history_table};
-use super::strings;
+use super::results::failure_message;
 
 /// Message kinds that scripted servers exchange.
 const KINDS: &[MessageStyle] = &[
@@ -73,6 +73,9 @@ pub struct RunView<'a> {
     pub on_steps: Callback<Vec<Step>>,
 }
 
+const CLUSTER: &str = "The servers that run your program";
+const CONSOLE: &str = "Console";
+
 impl RunView<'_> {
     /// Renders the cluster with its playback and fault controls.
     pub fn view(&self) -> Html {
@@ -81,8 +84,8 @@ impl RunView<'_> {
         let on_action = self.on_action();
 
         html! {
-            <section class="stage" aria-label={strings::RUN_VIEW}>
-                <RecordedView cluster={run.cluster()} playhead={(*playhead).clone()} label={strings::CLUSTER}
+            <section class="stage" aria-label="The run">
+                <RecordedView cluster={run.cluster()} playhead={(*playhead).clone()} label={CLUSTER}
                     on_press={Some(self.on_press(&on_action))} />
                 { self.fault_menu(&on_action) }
                 { caption(playhead, trace_index) }
@@ -167,7 +170,7 @@ impl RunView<'_> {
             return placeholder();
         }
         html! {
-            <section aria-label={strings::NARRATION}>
+            <section aria-label="The run, step by step">
                 <ol>{ for history_sentences(transcript).map(|line| html! { <li>{ dynamic_text(line) }</li> }) }</ol>
             </section>
         }
@@ -175,7 +178,7 @@ impl RunView<'_> {
 
     /// Renders the run's failure, if any.
     pub fn failure(&self) -> Html {
-        let message = self.run.transcript.failure.as_ref().map(|(line, text)| strings::failure_message(*line, text));
+        let message = self.run.transcript.failure.as_ref().map(|(line, text)| failure_message(*line, text));
         html! { <p class="failure">{ dynamic_text(message.unwrap_or_default()) }</p> }
     }
 
@@ -193,8 +196,8 @@ impl RunView<'_> {
             return placeholder();
         }
         html! {
-            <section class="console" aria-label={strings::CONSOLE}>
-                <h3>{ strings::CONSOLE }</h3>
+            <section class="console" aria-label={CONSOLE}>
+                <h3>{ CONSOLE }</h3>
                 <pre tabindex="0" translate="no">{ dynamic_text(output) }</pre>
             </section>
         }
@@ -223,12 +226,14 @@ impl RunView<'_> {
     }
 }
 
+const READ: &str = "Read";
+
 /// Returns the client operations available in a challenge.
 fn client_ops(challenge: &Challenge) -> Vec<ClientOpButton> {
     let op_button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
     if challenge.has_likes() {
-        let like = op_button(strings::LIKE, "likes", Some(Command::Increment(1)));
-        return vec![like, op_button(strings::READ, "likes", Some(Command::Read))];
+        let like = op_button("Like", "likes", Some(Command::Increment(1)));
+        return vec![like, op_button(READ, "likes", Some(Command::Read))];
     }
-    vec![op_button(strings::WRITE, "x", None), op_button(strings::READ, "x", Some(Command::Read))]
+    vec![op_button("Write a new value", "x", None), op_button(READ, "x", Some(Command::Read))]
 }

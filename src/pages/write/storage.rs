@@ -13,7 +13,6 @@ use faultline_study::progress::storage_events::use_storage_listener;
 use yew::prelude::*;
 
 use super::params::Task;
-use super::strings;
 
 /// The storage of a prerendered page, and of an embed whose host has not enabled it.
 struct NoStorage;
@@ -46,6 +45,8 @@ pub struct TaskStore {
     /// because it would overwrite that version.
     pub n_switches: Cell<u32>,
 }
+
+const ADOPTED: &str = "The editor now shows the latest version.";
 
 impl TaskStore {
     pub fn open(task: &Task) -> TaskStore {
@@ -104,14 +105,18 @@ impl TaskStore {
     /// Returns the program that another tab has saved, if the editor should show it instead of `shown`.
     pub fn adopt(&self, shown: &Program) -> Option<Program> {
         let newer = self.tab.borrow_mut().adopt(storage(), shown, &self.task.starter())?;
-        self.note_switch(Some(strings::ADOPTED));
+        self.note_switch(Some(ADOPTED));
         Some(newer)
     }
 
     fn note_conflict(&self, is_conflict: bool) {
         // The note about an adopted program is out of date after the first edit.
-        let earlier = self.note.get().filter(|note| *note != strings::ADOPTED);
-        self.note.set(is_conflict.then_some(strings::KEPT).or(earlier));
+        let earlier = self.note.get().filter(|note| *note != ADOPTED);
+        self.note.set(
+            is_conflict
+                .then_some("Nothing is lost: that tab’s program is under “Other versions”, below the editor.")
+                .or(earlier),
+        );
     }
 
     fn note_switch(&self, note: Option<&'static str>) {

@@ -4,7 +4,9 @@ use faultline_study::programs::Program;
 use faultline_ui::widgets::{button, dynamic_text, hint, placeholder};
 use yew::prelude::*;
 
-use super::strings;
+const VERSIONS: &str = "Other versions";
+const VERSIONS_HINT: &str = "These are your older programs, or came from another tab, a link or a backup. \
+    If you open one, it swaps with your current program, so nothing is lost.";
 
 /// Renders each version with its text, and the buttons that open and delete it.
 pub fn other_versions(versions: &[Program], on_open: &Callback<Program>, on_delete: &Callback<Program>) -> Html {
@@ -14,9 +16,9 @@ pub fn other_versions(versions: &[Program], on_open: &Callback<Program>, on_dele
 
     let entries = (1..).zip(versions).map(|(number, version)| version_entry(number, version, on_open, on_delete));
     html! {
-        <section aria-label={strings::VERSIONS}>
-            <h3>{ strings::VERSIONS }</h3>
-            { hint(strings::VERSIONS_HINT) }
+        <section aria-label={VERSIONS}>
+            <h3>{ VERSIONS }</h3>
+            { hint(VERSIONS_HINT) }
             <div>{ for entries }</div>
         </section>
     }
@@ -34,8 +36,8 @@ fn version_entry(number: usize, version: &Program, on_open: &Callback<Program>, 
             <summary>{ dynamic_text(format!("Version {number}")) }</summary>
             <pre tabindex="0"><code>{ version.source.clone() }</code></pre>
             <p class="actions">
-                { action(strings::OPEN_VERSION, on_open) }
-                { action(strings::DELETE_VERSION, on_delete) }
+                { action("Open this version", on_open) }
+                { action("Delete this version", on_delete) }
             </p>
         </details>
     }

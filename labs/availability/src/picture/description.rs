@@ -3,10 +3,11 @@
 //! Nested groups are numbered and get a sentence each, because a listener cannot hear brackets.
 
 use faultline_model::reliability::availability::evaluate;
-use faultline_model::reliability::block_diagram::{Block, BlockPath, Diagram, Name};
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Diagram, Name, Rating};
 use faultline_model::reliability::mission::{Mission, hours};
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::Period;
 use faultline_platform::digits::in_hours;
 use faultline_platform::format::{self, capitalised, counted, join_words};
 
@@ -114,7 +115,18 @@ impl<'a> Outline<'a> {
     }
 
     fn component(&self, name: &Name) -> String {
-        format!("{} ({})", component_label(name), strings::rating_in_words(self.config, name))
+        format!("{} ({})", component_label(name), rating_in_words(self.config, name))
+    }
+}
+
+/// Formats a component's rating without symbols.
+fn rating_in_words(config: &AvailabilityConfig, name: &Name) -> String {
+    match (strings::entered_spec(config, name), config.diagram.rating(name)) {
+        (Some(spec), _) => strings::spec_long(spec),
+        (_, Some(Rating::Rate { failures, per, .. })) => {
+            format!("failure rate {failures} per {}", per.map_or("hour", Period::word))
+        }
+        _ => strings::box_value(config, name),
     }
 }
 

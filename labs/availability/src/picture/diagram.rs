@@ -2,7 +2,7 @@
 //!
 //! They follow the ARIA tree pattern: one tab stop, arrow keys inside, and a name, level and position for every block.
 
-use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit, Toward};
+use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit, Name, Toward};
 use faultline_platform::browser;
 use yew::prelude::*;
 
@@ -172,7 +172,45 @@ fn block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> Stri
     {
         return format!("{}, {}", strings::component_label(name), strings::n_down(n_down, n));
     }
-    strings::block_name(config, block, is_root)
+    plain_block_name(config, block, is_root)
+}
+
+/// Returns a block's accessible name.
+fn plain_block_name(config: &AvailabilityConfig, block: &Block, is_root: bool) -> String {
+    if let Some((name, n)) = config.diagram.as_standby(block) {
+        return format!("{n} units of {} in cold standby", strings::component_label(name));
+    }
+    if block.as_bridge().is_some() {
+        return format!("a bridge of {}", strings::join_names(&block.drawn_components()));
+    }
+
+    match block {
+        Block::Component(name) => name_with_rating(config, name),
+        Block::Series(members) if is_root => {
+            format!("the whole system, {} blocks in series", members.len())
+        }
+        Block::Series(members) => format!("{} blocks in series", members.len()),
+        Block::Parallel(members) => format!("{} blocks in parallel, one is enough", members.len()),
+        Block::KOfN { k, members } => format!("{k} of {} blocks needed", members.len()),
+        Block::Replicas { k, n, of } => match of.as_ref() {
+            Block::Component(name) => {
+                format!("{k} of {n} replicas of {} needed", strings::component_label(name))
+            }
+            _ => format!("{k} of {n} replicas of a group needed"),
+        },
+    }
+}
+
+fn name_with_rating(config: &AvailabilityConfig, name: &Name) -> String {
+    let label = strings::component_label(name);
+    let Some(spec) = strings::entered_spec(config, name) else {
+        return format!("{label}, {}", strings::box_value(config, name));
+    };
+
+    // Start with the visible text, so that voice control can address the block.
+    let short = strings::spec_short(spec);
+    let long = strings::spec_long(spec);
+    if long == short { format!("{label}, {short}") } else { format!("{label}, {short}: {long}") }
 }
 
 /// Renders the components as buttons, each of which is an attempt at a story's task: to crash that one.

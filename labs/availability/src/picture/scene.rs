@@ -205,7 +205,7 @@ impl DiagramScene {
             <svg
                 class="diagram"
                 role="group"
-                aria-label={strings::PICTURE_LABEL}
+                aria-label="The system’s components"
                 width={self.drawn_width()}
                 viewBox={format!("{left} {top} {width} {height}")}
             >
@@ -254,7 +254,7 @@ impl DiagramScene {
 
         // With a common cause, the value is not that of the group alone.
         if !fits || !self.vm.causes.is_empty() {
-            listed.push(html! { <li>{ math(&format!("{}: {line}", strings::group_name(config, group))) }</li> });
+            listed.push(html! { <li>{ math(&format!("{}: {line}", group_name(config, group))) }</li> });
         }
         if block.kind != BlockKind::Series && self.vm.causes.is_empty() {
             let (size, line) = if fits { (size, line) } else { (font_size, decimal(step.value)) };
@@ -369,6 +369,17 @@ impl DiagramScene {
                 { for outage_at.map(|at| self.label(&OUTAGE, at)) }
             </g>
         }
+    }
+}
+
+/// Names a group by its components: `web and db, in series`.
+fn group_name(config: &AvailabilityConfig, group: &Block) -> String {
+    let names = strings::join_names(&group.drawn_components());
+    match group {
+        Block::Series(members) if members.iter().any(|member| !matches!(member, Block::Component(_))) => {
+            format!("The branch with {names}")
+        }
+        _ => format!("{names}, {}", strings::arrangement(config, group)),
     }
 }
 

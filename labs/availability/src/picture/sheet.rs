@@ -4,10 +4,13 @@ use std::rc::Rc;
 
 use faultline_lab_kit::frame::caption_of;
 use faultline_model::reliability::availability::Evaluation;
+use faultline_model::reliability::block_diagram::{Block, Name};
 use faultline_model::reliability::outages::Simulation;
 use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::content::ViewOption;
+use faultline_platform::digits::{in_hours, precise_percent};
+use faultline_platform::format::fixed;
 use faultline_ui::term::with_terms;
 use yew::prelude::*;
 
@@ -15,8 +18,9 @@ use super::diagram::SELECTED_BLOCK;
 use super::scene::{DiagramScene, asks_about_crash};
 use super::year_playback::{down_at, downtime_until};
 use super::year_strip::{year_strip, year_subject};
-use crate::run::AvailabilityRun;
-use crate::run::crashes::instance_ids;
+use crate::run::crashes::{instance_ids, survives};
+use crate::run::{AvailabilityRun, MissionRun, reference_component};
+use crate::settings::{AvailabilityConfig, Panel};
 use crate::strings;
 use crate::view::context::EditorContext;
 
@@ -88,7 +92,7 @@ impl Sheet {
     /// Formats the downtime up to a time of year. The story counts days, but a student's system may lose only minutes.
     fn downtime_so_far(&self, year: &Simulation, at: Tick) -> String {
         let downtime = downtime_until(year, at);
-        if self.is_year_requested { strings::in_one_unit(downtime) } else { strings::in_days(downtime) }
+        if self.is_year_requested { strings::in_one_unit(downtime) } else { in_days(downtime) }
     }
 
     /// Renders the strip that shows the year below the picture.
@@ -112,7 +116,7 @@ impl Sheet {
         html! {
             <>
                 { caption_of(with_terms(&self.caption(&self.drawn(playing_at), is_playing))) }
-                <button type="button" hidden={!can_restart} onclick={on_restart}>{ strings::RESTART_ALL }</button>
+                <button type="button" hidden={!can_restart} onclick={on_restart}>{ "Restart all" }</button>
             </>
         }
     }
@@ -120,7 +124,7 @@ impl Sheet {
     /// Returns the caption for a step's assumption, an open panel or a mission. Crashes have a caption of their own.
     fn problem_caption(&self, drawn: &EditorContext) -> Option<String> {
         if let Some((name, works)) = drawn.highlights.current().and_then(|highlight| highlight.given.last()) {
-            return Some(strings::assumption(name, *works));
+            return Some(assumption_text(name, *works));
         }
 
         let config = &drawn.session.config;
@@ -128,11 +132,11 @@ impl Sheet {
             return None;
         }
         if let Some(panel) = drawn.panel() {
-            return Some(strings::panel_caption(panel).to_owned());
+            return Some(panel_caption(panel).to_owned());
         }
 
         let mission = self.run.mission.as_ref()?;
-        Some(strings::mission_caption(config, mission, drawn.selected().map(|(_, block)| block)))
+        Some(mission_caption(config, mission, drawn.selected().map(|(_, block)| block)))
     }
 
     /// Returns the caption for a year that the student has asked for. After it, their own crashes are drawn again.
@@ -141,11 +145,11 @@ impl Sheet {
             return None;
         }
         if is_playing {
-            return Some(strings::YEAR_PLAYING.to_owned());
+            return Some("A year passes. It pauses only at its worst failures.".to_owned());
         }
 
         let year = self.run.first_year.as_ref().ok()?;
-        let summary = strings::year_summary(year, year_subject(&self.context));
+        let summary = year_summary(year, year_subject(&self.context));
         self.context.session.config.crashed.is_empty().then_some(summary)
     }
 
@@ -189,18 +193,92 @@ impl Sheet {
             && let Ok(year) = &self.run.first_year
         {
             if mode.is_asking() {
-                return strings::YEAR_PAUSED.to_owned();
+                return "Paused on 1 January, until you answer.".to_owned();
             }
             if !is_playing {
-                return strings::year_summary(year, year_subject(drawn));
+                return year_summary(year, year_subject(drawn));
             }
         }
 
         // The story names the ideas itself, each in its own step.
         if is_playing || mode.is_story() && mode.is_scripted() {
-            return strings::shop_state(config);
+            return shop_state(config);
         }
         strings::caption(config, (!mode.is_asking()).then_some(exact), drawn.selected().map(|(_, block)| block))
+    }
+}
+
+/// Formats a duration in days, with one decimal place.
+fn in_days(span: Tick) -> String {
+    format!("{}\u{a0}days", fixed(span.0 as f64 / Tick::DAY.0 as f64, 1))
+}
+
+/// Explains the assumption of a step of the working.
+fn assumption_text(name: &Name, works: bool) -> String {
+    if works {
+        format!("Suppose that {} works. You can then treat it as a plain wire.", strings::component_label(name))
+    } else {
+        format!("Suppose that {} has failed. You can then leave it out of the diagram.", strings::component_label(name))
+    }
+}
+
+/// Says how an open panel works together with the picture.
+fn panel_caption(panel: Panel) -> &'static str {
+    match panel {
+        Panel::Replicas => "Press a component to count its replicas.",
+        Panel::Mttf | Panel::Time | Panel::Fleet => "The working is about the diagram as it is drawn.",
+        Panel::Working | Panel::Downtime => "Point at a step, or press it, to see its part of the diagram.",
+        Panel::Cuts => "Press a component to crash it. The system is down once a whole [cut set](term:cut-set) is.",
+        Panel::Solve => "Press a component to solve for it.",
+    }
+}
+
+/// Returns the caption of a mission, which compares the system with one component where their curves cross.
+fn mission_caption(config: &AvailabilityConfig, mission: &MissionRun, selected: Option<&Block>) -> String {
+    let name = reference_component(config, selected);
+    let one = config.life(&name);
+    let name = strings::component_label(&name);
+    let is_ahead = mission.reliability.down < one.reliability(mission.hours).down;
+    match mission.model.crossover(one) {
+        _ if !config.depends_on_time() => format!(
+            "The system works with a probability of {}. For R(t), press a component and give it an MTTF under “…”.",
+            precise_percent(mission.reliability)
+        ),
+        Some(at) if mission.hours < at && is_ahead => {
+            format!("The system beats one “{name}” on this mission, but not on a mission longer than {}.", in_hours(at))
+        }
+        Some(at) if mission.hours >= at && !is_ahead => {
+            format!("After {}, one “{name}” alone is more reliable than the whole system.", in_hours(at))
+        }
+        _ => format!(
+            "Nothing is repaired. The system survives {} with a probability of {}.",
+            in_hours(mission.hours),
+            precise_percent(mission.reliability)
+        ),
+    }
+}
+
+/// Sums up a simulated year. `subject` names the whole system.
+fn year_summary(year: &Simulation, subject: &str) -> String {
+    let n_failures: u64 = year.instances.iter().map(|instance| instance.n_outages).sum();
+    let outcome = match year.system.down_total {
+        Tick::ZERO => "never down".to_owned(),
+        downtime => format!("down for {}", strings::in_one_unit(downtime)),
+    };
+    let failed =
+        if n_failures == 1 { "one part failed".to_owned() } else { format!("parts failed {n_failures} times") };
+    format!("In this year, {failed}, and {subject} was {outcome}.")
+}
+
+/// Says whether Ana's order goes through, in words that name none of the ideas that the story has yet to teach.
+fn shop_state(config: &AvailabilityConfig) -> String {
+    let down = strings::crashed_names(config);
+    match (config.crashed.len(), survives(&config.diagram, &config.crashed)) {
+        (0, _) => "Every part is running, so Ana’s order goes through.".to_owned(),
+        (1, true) => format!("{down} is down, but Ana’s order takes another path."),
+        (1, false) => format!("{down} is down, so the shop is down."),
+        (_, true) => format!("{down} are down, but Ana’s order takes another path."),
+        (_, false) => format!("{down} are down, so the shop is down."),
     }
 }
 

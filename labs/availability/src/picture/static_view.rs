@@ -4,6 +4,8 @@ use faultline_lab_kit::solve::drawing::framed;
 use faultline_model::reliability::availability::evaluate;
 use faultline_model::reliability::block_diagram::Block;
 use faultline_model::reliability::mission::{Mission, hours};
+use faultline_model::statistics::probability::Probability;
+use faultline_model::units::calendar::Calendar;
 use faultline_platform::digits::{in_hours, precise_percent};
 use faultline_platform::format;
 use faultline_study::problem::Figure;
@@ -35,9 +37,19 @@ pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
         Some(t) => Mission::new(&config.diagram)
             .map(|mission| [precise_percent(mission.reliability(t)), format!("reliability at {}", in_hours(t))]),
         None => evaluate(&config.diagram, common_cause(config))
-            .map(|exact| [format::probability(exact.system), strings::downtime_phrase(exact.system, config.calendar)]),
+            .map(|exact| [format::probability(exact.system), downtime_phrase(exact.system, config.calendar)]),
     };
     lines.unwrap_or_default()
+}
+
+/// Formats the downtime as a phrase: `down 17 h 31 min a year`.
+fn downtime_phrase(system: Probability, calendar: Calendar) -> String {
+    let period = if calendar == Calendar::Average { "a year" } else { "in 30 days" };
+    if system.down > 0.0 {
+        format!("down {} {period}", strings::headline_downtime(system, calendar))
+    } else {
+        "never down".to_owned()
+    }
 }
 
 /// Renders a configuration's diagram, with the two given lines in the place of the result.

@@ -1,10 +1,12 @@
 //! The history strip under the picture: one simulated year, with a row for each component and one for the system.
 
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::reliability::block_diagram::Diagram;
+use faultline_model::reliability::block_diagram::{Diagram, Name};
 use faultline_model::reliability::outages::{OutageTimeline, Simulation};
+use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::ViewOption;
+use faultline_platform::format::pluralise;
 use faultline_platform::local_date::MONTHS;
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::{dynamic_text, hint};
@@ -14,6 +16,7 @@ use yew::prelude::*;
 use super::nines_scale::story_scale;
 use super::year_playback::YearPlayer;
 use crate::run::AvailabilityRun;
+use crate::settings::AvailabilityConfig;
 use crate::strings;
 use crate::view::context::EditorContext;
 
@@ -37,7 +40,7 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
 
 /// Returns what the year's words call the whole system. Only the story's is a shop.
 pub fn year_subject(context: &EditorContext) -> &'static str {
-    if context.session.mode().has_view(ViewOption::PlayYear) { strings::THE_SHOP } else { strings::THE_SYSTEM }
+    if context.session.mode().has_view(ViewOption::PlayYear) { "the shop" } else { strings::THE_SYSTEM }
 }
 
 fn year_chart(context: &EditorContext, year: &Simulation, playing_at: Option<Tick>) -> Html {
@@ -52,14 +55,14 @@ fn year_chart(context: &EditorContext, year: &Simulation, playing_at: Option<Tic
 
 /// Renders this year's outages, and the button that simulates another year or skips the one that is playing.
 pub fn year_clock(context: &EditorContext, run: &AvailabilityRun, player: &YearPlayer) -> Html {
-    let tally = strings::year_tally(run.first_year.as_ref().ok().map(|year| &year.system))
-        + &strings::repair_note(&context.session.config);
+    let tally =
+        year_tally(run.first_year.as_ref().ok().map(|year| &year.system)) + &repair_note(&context.session.config);
 
     let playhead = player.playhead.clone();
     let (name, onclick) = if playhead.is_playing {
-        (strings::SKIP_YEAR, Callback::from(move |_| playhead.seek(playhead.end)))
+        ("Skip to the year’s end", Callback::from(move |_| playhead.seek(playhead.end)))
     } else {
-        (strings::ANOTHER_YEAR, player.on_next_year.reform(|_| ()))
+        ("Simulate another year", player.on_next_year.reform(|_| ()))
     };
 
     html! {
@@ -69,6 +72,33 @@ pub fn year_clock(context: &EditorContext, run: &AvailabilityRun, player: &YearP
                 <p class="if-roomy">{ with_terms(&tally) }</p>
             </div>
         </Lockable>
+    }
+}
+
+/// Counts the system's outages in the simulated year, unless they are hidden.
+fn year_tally(system: Option<&OutageTimeline>) -> String {
+    let Some(system) = system else {
+        return "One simulated year".to_owned();
+    };
+    if system.n_outages == 0 {
+        return "One simulated year: no outages".to_owned();
+    }
+    let outages = pluralise(system.n_outages as usize, "outage").replace(' ', "\u{a0}");
+    let omitted = if system.n_omitted() > 0 { ", too many to draw" } else { "" };
+    format!("One simulated year: [{outages}](term:downtime){omitted}")
+}
+
+/// Gives the time to repair, on which the number of outages depends, if all components share the default one.
+fn repair_note(config: &AvailabilityConfig) -> String {
+    // A component that is never up is never repaired either.
+    let ignores_default = |name: &Name| {
+        config.own_mttr(name).is_some()
+            || config.diagram.spec(name).is_some_and(|spec| Probability::from_spec(spec).up == 0.0)
+    };
+    if config.diagram.names().iter().any(ignores_default) {
+        String::new()
+    } else {
+        format!(" (MTTR\u{a0}{})", config.mttr)
     }
 }
 

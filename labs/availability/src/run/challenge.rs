@@ -1,9 +1,10 @@
 //! Challenge conditions of the availability lab: reach an availability with limited components.
 
 use faultline_lab_kit::goals::values::{percent, whole};
-use faultline_lab_kit::goals::{Condition, Table};
+use faultline_lab_kit::goals::{Condition, ConditionText, Table};
 use faultline_model::reliability::block_diagram::{Block, Name, NameError, Spec};
 use faultline_model::statistics::probability::Probability;
+use faultline_platform::format::pluralise;
 use faultline_platform::query_values::parse_availability;
 
 use super::crashes::survives;
@@ -18,29 +19,63 @@ pub fn measures() -> Table<AvailabilityConfig, AvailabilityRun> {
     table.bound("availability_min", "99.99", probability, |_, run, min| {
         let system = run.exact.as_ref().map_or(Probability::DOWN, |exact| exact.system);
         let shortfall = strings::hidden_shortfall(system, min.value);
-        Condition::new(strings::goal_availability(&min.text, shortfall), system.reaches(min.value))
+        Condition::new(goal_availability(&min.text, shortfall), system.reaches(min.value))
     });
     table.bound("components_max", "6", whole, |config, _, max| {
         let n = config.diagram.instances().len();
-        Condition::new(strings::goal_components(max.value, n), max.admits(n))
+        Condition::new(goal_components(max.value, n), max.admits(n))
     });
     table.bound("component_availability_max", "99.9", probability, |config, _, max| {
         let is_met = config.diagram.specs().values().all(|spec| Probability::from_spec(spec).down >= max.value.down);
-        Condition::new(strings::goal_component(&max.text), is_met)
+        Condition::new(goal_component(&max.text), is_met)
     });
     table.parsed("needs", "web", parse_stems, |config, _, stems| {
         let stems: Vec<&str> = stems.iter().map(String::as_str).collect();
         let is_met = stems.iter().all(|stem| is_needed(stem, config)) || has_stages(stems.len(), config);
-        Condition::new(strings::goal_needs(&stems), is_met)
+        Condition::new(goal_needs(&stems), is_met)
     });
     table.bound("crashes_survived_min", "1", whole, |config, _, min| {
         let is_met = min.admits(config.crashed.len()) && survives(&config.diagram, &config.crashed);
-        Condition::new(strings::goal_crashes(min.value), is_met)
+        Condition::new(goal_crashes(min.value), is_met)
     });
     table.bound("beta_min", "5", percent, |config, _, min| {
-        Condition::new(strings::goal_beta(&min.text), min.admits(config.beta))
+        Condition::new(goal_beta(&min.text), min.admits(config.beta))
     });
     table
+}
+
+/// Describes the `availability_min` condition.
+fn goal_availability(percent: &str, shortfall: Option<String>) -> String {
+    let missed = shortfall.map(|shortfall| format!(" (missed by {shortfall})")).unwrap_or_default();
+    format!("At least {percent}\u{a0}% available{missed}")
+}
+
+/// Describes the `components_max` condition, with the current count.
+fn goal_components(max: usize, n: usize) -> ConditionText {
+    ConditionText::now(format!("At most {max} components"), n)
+}
+
+/// Describes the `component_availability_max` condition.
+fn goal_component(percent: &str) -> String {
+    format!("No component better than {percent}\u{a0}%")
+}
+
+/// Describes the `needs` condition.
+fn goal_needs(stems: &[&str]) -> String {
+    match stems {
+        [stem] => format!("A component whose name starts with “{stem}” is needed"),
+        _ => format!("Every path needs {}", stems.join(" and ")),
+    }
+}
+
+/// Describes the `crashes_survived_min` condition.
+fn goal_crashes(min: usize) -> String {
+    format!("Crash {}, and keep the system up", pluralise(min, "component"))
+}
+
+/// Describes the `beta_min` condition.
+fn goal_beta(percent: &str) -> String {
+    format!("Common cause β of at least {percent}\u{a0}%")
 }
 
 fn probability(text: &str) -> Result<Probability, String> {

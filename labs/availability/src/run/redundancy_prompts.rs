@@ -4,6 +4,7 @@
 //! spare for its database. So the page asks, and each answer edits the diagram.
 
 use faultline_model::reliability::block_diagram::{Block, BlockAt, BlockPath, Diagram, Edit, Name};
+use faultline_platform::format::join_words;
 
 use crate::strings;
 
@@ -74,18 +75,36 @@ fn prompt_for(path: BlockPath, block: &Block) -> Option<RedundancyPrompt> {
 }
 
 fn ask_replicas(of: &Block) -> String {
-    strings::ask_replicas(&member_names(std::slice::from_ref(of), &[first_component(of)]).concat())
+    replicas_question(&member_names(std::slice::from_ref(of), &[first_component(of)]).concat())
 }
+
+fn replicas_question(name: &str) -> String {
+    format!("How many replicas of {name} must be up to carry the load?")
+}
+
+const CACHE_WARNING: &str = "A cache holds only data that was requested before.";
 
 /// Returns the question for a parallel group, and a warning if its members have different roles.
 fn group_question(members: &[Block]) -> (String, &'static str) {
     let names: Vec<Name> = members.iter().map(first_component).collect();
     let find = |role: Role| names.iter().find(|name| Role::from_name(name) == role);
     match (find(Role::Cache), find(Role::Queue), find(Role::Database)) {
-        (Some(cache), _, Some(database)) => (strings::ask_spare(cache, database), strings::CACHE_WARNING),
-        (None, Some(queue), Some(database)) => (strings::ask_spare(queue, database), strings::QUEUE_WARNING),
-        _ => (strings::ask_members(&member_names(members, &names)), ""),
+        (Some(cache), _, Some(database)) => (ask_spare(cache, database), CACHE_WARNING),
+        (None, Some(queue), Some(database)) => {
+            (ask_spare(queue, database), "A queue stores requests, but cannot answer them.")
+        }
+        _ => (ask_members(&member_names(members, &names)), ""),
     }
+}
+
+fn ask_spare(one: &Name, other: &Name) -> String {
+    let [one, other] = [one, other].map(strings::component_label);
+    format!("Is {one} a spare for {other}, or does {other} need it?")
+}
+
+fn ask_members(members: &[String]) -> String {
+    let names = if members.len() > 4 { format!("the {} branches", members.len()) } else { join_words(members, "and") };
+    format!("How many of {names} must be up to carry the load?")
 }
 
 /// Names each member by its first component or, if those are not distinct, by all its components: `a–e–d`.
@@ -155,7 +174,7 @@ mod tests {
     fn an_answer_changes_the_diagram() {
         let diagram: Diagram = parse_builtin("cache 99% | database 99%");
         let first_prompt = &redundancy_prompts(&diagram)[0];
-        assert_eq!((first_prompt.needed, first_prompt.n, first_prompt.warning), (1, 2, strings::CACHE_WARNING));
+        assert_eq!((first_prompt.needed, first_prompt.n, first_prompt.warning), (1, 2, CACHE_WARNING));
         let both = diagram.apply(&first_prompt.answer(2)).expect("both are needed").diagram;
         assert_eq!(
             (both.to_string().as_str(), redundancy_prompts(&both)[0].needed),

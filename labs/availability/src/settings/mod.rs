@@ -246,7 +246,7 @@ impl Config for AvailabilityConfig {
         row("beta", strings::BETA_LABEL, &BetaValue),
         row(
             "mttr",
-            strings::MTTR_LABEL,
+            "Mean time to repair (MTTR)",
             &TextSetting {
                 lens: Lens {
                     get: |config: &Self| config.mttr,
@@ -259,7 +259,7 @@ impl Config for AvailabilityConfig {
         ),
         row(
             "target",
-            strings::TARGET_PERCENT,
+            "Target, in percent",
             &TextSetting {
                 lens: lens!(target),
                 parse: |text| {
@@ -269,22 +269,22 @@ impl Config for AvailabilityConfig {
                 control: Control::Number(Quantity::Availability),
             },
         )
-        .hint(strings::TARGET_HINT),
+        .hint("Such as 99.99. Leave it empty for no target."),
         row(
             "month",
-            strings::MONTH_LABEL,
+            "A month is",
             &ChoiceSetting {
                 lens: Lens {
                     get: |config: &Self| config.calendar,
                     set: |config, calendar| config.set_time_basis(config.mttr, calendar),
                 },
                 choices: CALENDARS,
-                name: strings::month_name,
+                name: month_name,
             },
         ),
         row(
             "solve",
-            strings::SOLVE_FOR,
+            "Solve for",
             &ComponentValue(Lens {
                 get: |config| config.solve.clone(),
                 set: |config, name| (config.solve, config.panel) = (name, Some(Panel::Solve)),
@@ -292,7 +292,7 @@ impl Config for AvailabilityConfig {
         ),
         row(
             "fleet",
-            strings::FLEET_LABEL,
+            "Fleet size",
             &TextSetting {
                 lens: Lens {
                     get: |config: &Self| config.fleet,
@@ -303,16 +303,21 @@ impl Config for AvailabilityConfig {
                 control: Control::Number(Quantity::Integer),
             },
         )
-        .hint(strings::FLEET_HINT)
+        .hint("Counts the failures among this many units of the component, such as 10000.")
         .link_only("play-panels"),
         row("part", strings::COMPONENT, &ComponentValue(lens!(part))),
         row("need", strings::NEEDED, &NeededValue).link_only("replicas"),
-        row("seed", strings::SEED_LABEL, &SeedSetting { lens: lens!(seed) }).advanced("year"),
+        row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("year"),
         state_row("down", &CrashedValue),
         state_row("show", &ChoiceSetting { lens: lens!(panel), choices: PANELS, name: |_| "" }),
     ];
 
     fingerprint_field!(trace);
+}
+
+/// Names a calendar by its month.
+fn month_name(calendar: Calendar) -> &'static str {
+    if calendar == Calendar::Average { "average (30.44 days)" } else { "30 days" }
 }
 
 /// The `d` setting.

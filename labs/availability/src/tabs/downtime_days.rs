@@ -5,8 +5,6 @@ use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::local_date::MONTHS;
 use yew::prelude::*;
 
-use crate::strings;
-
 /// Distance between days, and the side of a day's square.
 const STEP: i32 = 14;
 const SIDE: i32 = 11;
@@ -38,6 +36,9 @@ pub fn DowntimeCalendar(props: &DowntimeCalendarProps) -> Html {
     downtime_calendar(system, before, props.is_narrow)
 }
 
+const AS_DAYS: &str = "The average downtime as days of a year (the dates are only an illustration; \
+    after a change, the days that it saved are dashed)";
+
 /// Renders the year with one column per week, or on a phone one row per month. `before` is the availability before the
 /// last edit.
 fn downtime_calendar(system: Probability, before: Probability, is_narrow: bool) -> Html {
@@ -55,7 +56,7 @@ fn downtime_calendar(system: Probability, before: Probability, is_narrow: bool) 
         squares([system, before].map(|availability| availability.downtime(Period::Year)), is_narrow);
     html! {
         <figure class={classes!("days", is_narrow.then_some("tall"))}>
-            <figcaption>{ strings::AS_DAYS }</figcaption>
+            <figcaption>{ AS_DAYS }</figcaption>
             <svg viewBox={format!("-1 0 {width} {height}")} aria-hidden="true">
                 // On a phone only every other row has space for a name.
                 { for MONTHS.into_iter().enumerate().step_by(1 + usize::from(is_narrow)).map(month) }

@@ -27,7 +27,6 @@ use self::theory::theory;
 use super::run::AvailabilityRun;
 use super::run::challenge::measures;
 use super::run::report::report;
-use super::strings;
 use super::view::context::EditorContext;
 
 /// Inputs of the tabs.
@@ -54,7 +53,9 @@ static TABS: TabSet<AvailabilityTabProps> = TabSet {
         section(Tab::Theory, "Nines, what to improve first, the formula", |props| {
             if props.has_repair() { theory(props) } else { mission_theory() }
         }),
-        section(Tab::Theory, "", |props| props.with_repair(|| folded(strings::DETAILS, details(props)))),
+        section(Tab::Theory, "", |props| {
+            props.with_repair(|| folded("Detailed tables: importance, nines and reliability", details(props)))
+        }),
         section(Tab::Run, "Downtime", |props| props.with_repair(|| results(&props.context, &props.run))),
         section(Tab::Run, "Simulated year", |props| props.with_repair(|| simulated_year(&props.context, &props.run))),
         section(Tab::Run, "", |props| analysis(&props.context, &props.run)),

@@ -31,6 +31,10 @@ const EXAMPLES: [(&str, &str); 10] = [
     ("bridge (a 90% | b 90% | c 90% | d 90% | e 90%)", "lines a–c and b–d, joined by e"),
 ];
 
+const DIAGRAM_HINT: &str = "In the picture, Up and Down visit every block, Left and Right follow the wires, and Page \
+    Up selects the group. Enter goes to the toolbar and Esc closes it. Alt with an arrow key moves the selection, and \
+    Delete removes it.";
+
 /// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
 pub fn notation_panel(context: &EditorContext) -> Html {
     let examples = html! {
@@ -41,9 +45,12 @@ pub fn notation_panel(context: &EditorContext) -> Html {
         </Lockable>
     };
     let reading = hint(format!("Read as: {}.", read_as(&context.session.config.diagram, None)));
-    let parts = vec![lockable("d", notation_field(context)), reading, examples, hint(strings::DIAGRAM_HINT)];
-    panel("notation", strings::NOTATION, parts)
+    let parts = vec![lockable("d", notation_field(context)), reading, examples, hint(DIAGRAM_HINT)];
+    panel("notation", "Type your own system", parts)
 }
+
+const NOTATION_HINT: &str = "Give each component a name and an availability, such as 99.9% or 3 nines, or a lifetime, \
+    such as mttf 2000h. Press an example to try it.";
 
 /// Renders the field in which the whole diagram is typed as text.
 fn notation_field(context: &EditorContext) -> Html {
@@ -71,7 +78,7 @@ fn notation_field(context: &EditorContext) -> Html {
         <TextField
             id="notation"
             label={strings::NOTATION_LABEL}
-            hint={strings::NOTATION_HINT}
+            hint={NOTATION_HINT}
             {value}
             {validate}
             {on_input}
@@ -110,9 +117,14 @@ fn error_excerpt(text: &str, typed: &TypedDiagram, error: &NotationError) -> Htm
             <code class="excerpt">
                 { format!("{before}{}", part(first..from)) }<mark>{ marked }</mark>{ format!("{}{after}", part(to..last)) }
             </code>
-            <span>{ strings::notation_error(from, &typed.describe(error)) }</span>
+            <span>{ notation_error(from, &typed.describe(error)) }</span>
         </>
     }
+}
+
+/// Formats a notation error with its position.
+fn notation_error(at: usize, problem: &str) -> String {
+    format!("Character {}: {problem}. The picture shows the last valid diagram.", at + 1)
 }
 
 #[cfg(test)]

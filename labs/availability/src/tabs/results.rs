@@ -1,6 +1,8 @@
 //! The results in the tab "This run": the expected downtime per period, and the further figures of the report.
 
+use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Period;
+use faultline_platform::format;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{error_message, hint, panel, paragraph};
 use yew::prelude::*;
@@ -11,6 +13,8 @@ use crate::run::{AvailabilityRun, shared_components};
 use crate::strings;
 use crate::view::context::EditorContext;
 
+const DOWNTIME: &str = "Expected downtime";
+
 /// Renders the downtime panel.
 pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let calendar = context.session.config.calendar;
@@ -19,8 +23,8 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
             let system = exact.system;
             let row = |period| row(strings::per(period), vec![strings::downtime(system, period, calendar)]);
             vec![
-                paragraph(strings::nines_sentence(system)),
-                table(strings::DOWNTIME, &head(&[strings::PERIOD, strings::DOWNTIME]), Period::ALL.map(row).to_vec()),
+                paragraph(nines_sentence(system)),
+                table(DOWNTIME, &head(&["Period", DOWNTIME]), Period::ALL.map(row).to_vec()),
                 hint(strings::year_convention(calendar)),
                 html! { <DowntimeCalendar {system} is_narrow={context.is_narrow} /> },
             ]
@@ -28,8 +32,29 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
         Err(error) => vec![error_message(error.to_string())],
     };
     let shared = shared_components(&context.session.config.diagram);
-    parts.push(html! { <div>{ for shared.iter().map(|(name, n)| hint(strings::shared_remark(name, *n))) }</div> });
-    panel("results", strings::DOWNTIME, parts)
+    parts.push(html! { <div>{ for shared.iter().map(|(name, n)| hint(shared_remark(name, *n))) }</div> });
+    panel("results", DOWNTIME, parts)
+}
+
+/// Formats the result's number of nines.
+fn nines_sentence(probability: Probability) -> String {
+    if probability.down > 0.0 {
+        format!(
+            "An availability of {} is {} nines: −log₁₀ of the unavailability.",
+            format::probability(probability),
+            strings::nines(probability)
+        )
+    } else {
+        "The system is never down.".to_owned()
+    }
+}
+
+/// Explains that a component which appears several times is one component.
+fn shared_remark(name: &str, n: usize) -> String {
+    format!(
+        "{name} appears {n} times and is one component. When it is down, it is down everywhere. \
+         If you mean two components, rename one."
+    )
 }
 
 /// Renders the report's figures about the mission, the minimal sets, the error budget and the component to solve for.

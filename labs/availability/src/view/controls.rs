@@ -7,6 +7,7 @@ use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_model::reliability::block_diagram::{Block, Name, Rating, Spec};
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::calendar::Calendar;
+use faultline_model::units::tick::Period;
 use faultline_platform::format;
 use faultline_platform::number::Quantity;
 use faultline_platform::query_values::{parse_builtin, parse_percent};
@@ -23,6 +24,8 @@ use crate::strings;
 /// The slider's stops, in percent.
 const STOPS: [&str; 8] = ["90", "95", "99", "99.5", "99.9", "99.95", "99.99", "99.999"];
 
+const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
+
 /// Renders the controls. `system` is the exact result, or `None` if it is hidden or unknown.
 ///
 /// `is_told` is whether the announcement of an edit already has the figures.
@@ -30,13 +33,14 @@ pub fn controls(context: &EditorContext, system: Option<Probability>, is_told: b
     let config = &context.session.config;
     let figure = |format: &dyn Fn(Probability) -> String| dynamic_text(system.map_or_else(|| "?".to_owned(), format));
     let downtime = figure(&|system| strings::headline_downtime(system, config.calendar));
-    let period = if config.calendar == Calendar::Average { strings::PER_YEAR } else { strings::PER_MONTH };
+    let period =
+        if config.calendar == Calendar::Average { "mean system downtime a year" } else { "system downtime in 30 days" };
     let unspoken = is_told.then_some("");
 
     Controls::default().with("percent", availability_fields(context)).with_result(html! {
         <section class="results" aria-label={strings::RESULT}>
             <p class="headline" data-unspoken={unspoken}>
-                <b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(strings::OF_THE_SYSTEM) }</span>
+                <b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(OF_THE_SYSTEM) }</span>
             </p>
             <p class="working" data-unspoken={unspoken}><b>{ downtime }</b>{ " " }{ dynamic_text(period) }</p>
             { for target_verdict(config, system) }
@@ -48,7 +52,26 @@ pub fn controls(context: &EditorContext, system: Option<Probability>, is_told: b
 pub fn target_verdict(config: &AvailabilityConfig, system: Option<Probability>) -> Option<Html> {
     let (Some(_), Some(system)) = (config.target, system) else { return None };
     let class = if strings::is_met(system, config) { "target met" } else { "target missed" };
-    Some(html! { <p {class}>{ dynamic_text(strings::target_verdict(system, config)) }</p> })
+    Some(html! { <p {class}>{ dynamic_text(target_sentence(system, config)) }</p> })
+}
+
+/// Says whether the target is met, and gives its downtime budget.
+fn target_sentence(system: Probability, config: &AvailabilityConfig) -> String {
+    let is_met = strings::is_met(system, config);
+    let verb = if is_met { "✓ Meets" } else { "✗ Misses" };
+    let verdict = format!("{verb} the target of {}\u{a0}%", config.target_or_default());
+    if config.mission.is_some() {
+        return verdict;
+    }
+
+    let target = strings::target(config);
+    let period = if config.calendar == Calendar::Average { Period::Year } else { Period::Month };
+    if is_met {
+        format!("{verdict} ({} a {})", strings::downtime(target, period, config.calendar), period.word())
+    } else {
+        let excess = strings::downtime(Probability::from_down(system.down - target.down), period, config.calendar);
+        format!("{verdict} by {excess} a {}", period.word())
+    }
 }
 
 /// Returns the components in the selected block, or in the whole diagram.
@@ -56,10 +79,26 @@ pub fn selected_names(context: &EditorContext) -> Vec<Name> {
     context.selected().map_or(context.session.config.diagram.root(), |(_, block)| block).drawn_components()
 }
 
+/// The labels of the slider for one component, a group and all components, and of its field: with and without repair.
+const PERCENT_LABELS: [[&str; 4]; 2] = [
+    [
+        "Availability of this component",
+        "Availability of each in this group",
+        "Component availability",
+        "Availability in percent",
+    ],
+    [
+        "Reliability of this component",
+        "Reliability of each in this group",
+        "Reliability of every component",
+        "Reliability in percent",
+    ],
+];
+
 /// Renders the slider and the number field. They set all components in the selected block, or in the whole diagram.
 pub fn availability_fields(context: &EditorContext) -> Html {
     let config = &context.session.config;
-    let [of_one, of_group, of_all, in_percent] = strings::PERCENT_LABELS[usize::from(config.mission.is_some())];
+    let [of_one, of_group, of_all, in_percent] = PERCENT_LABELS[usize::from(config.mission.is_some())];
     let label = match context.selected() {
         Some((_, Block::Component(_))) => of_one,
         Some(_) => of_group,
@@ -87,7 +126,9 @@ pub fn availability_fields(context: &EditorContext) -> Html {
     // The field is empty while the components differ.
     let validate: Validator = Rc::new(|text| match text.trim() {
         "" => Ok(String::new()),
-        _ => parse_percent(text).map(|up| up.to_string()).map_err(|_| error_sentence(strings::PERCENT_EXPECTED)),
+        _ => parse_percent(text)
+            .map(|up| up.to_string())
+            .map_err(|_| error_sentence("Enter a number from 0 to 100, such as 99.9.")),
     });
 
     html! {

@@ -46,19 +46,25 @@ pub fn block_editor(context: &EditorContext) -> Html {
     }
 }
 
+const BRIDGE_HINT: &str =
+    "A bridge has two lines and a link between them. Select a component in the picture to change it.";
+const SERIES_HINT: &str =
+    "A series is up only while every block in it is up. Select a block in the picture to change it.";
+
 fn block_fields(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
     if block.as_bridge().is_some() {
-        return html! { <p key="bridge">{ strings::BRIDGE_HINT }</p> };
+        return html! { <p key="bridge">{ BRIDGE_HINT }</p> };
     }
     match block {
         Block::Replicas { n, .. } if context.session.config.diagram.as_standby(block).is_some() => {
             let path = path.clone();
             let edit = move |n| Edit::Replicate { path: path.clone(), k: 1, n };
-            let field = number_field(context, "block-n", strings::N_UNITS, *n, [2, STANDBY_UNITS_MAX], edit);
+            let field =
+                number_field(context, "block-n", "Units, including the active one", *n, [2, STANDBY_UNITS_MAX], edit);
             html! { <div key="units" class="fields">{ field }</div> }
         }
         Block::Component(name) => component_fields(context, path, name),
-        Block::Series(_) => html! { <p key="series">{ strings::SERIES_HINT }</p> },
+        Block::Series(_) => html! { <p key="series">{ SERIES_HINT }</p> },
         Block::Parallel(members) => k_of_n_fields(context, path, 1, members.len(), GroupOf::Members),
         Block::KOfN { k, members } => k_of_n_fields(context, path, *k, members.len(), GroupOf::Members),
         Block::Replicas { k, n, .. } => k_of_n_fields(context, path, *k, usize::from(*n), GroupOf::Replicas),
@@ -73,15 +79,15 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
     };
 
     let mut tools = vec![
-        edit_tool(context, strings::REPLICATE, replicate),
-        edit_tool(context, strings::UNWRAP, Edit::Unwrap { path: path.clone() }),
-        edit_tool(context, strings::EARLIER, Edit::Move { path: path.clone(), toward: Toward::Start }),
-        edit_tool(context, strings::LATER, Edit::Move { path: path.clone(), toward: Toward::End }),
+        edit_tool(context, "Replicate", replicate),
+        edit_tool(context, "Ungroup", Edit::Unwrap { path: path.clone() }),
+        edit_tool(context, "Move earlier", Edit::Move { path: path.clone(), toward: Toward::Start }),
+        edit_tool(context, "Move later", Edit::Move { path: path.clone(), toward: Toward::End }),
         select_group_tool(context, path),
     ];
     if context.is_play() {
-        tools.push(structure_tool(context, strings::ADD_COLD_SPARE, diagram.with_cold_spare(path)));
-        tools.push(structure_tool(context, strings::MAKE_BRIDGE, diagram.with_bridge(path)));
+        tools.push(structure_tool(context, "Add a cold spare", diagram.with_cold_spare(path)));
+        tools.push(structure_tool(context, "Make it a bridge", diagram.with_bridge(path)));
     }
 
     html! {
@@ -117,13 +123,13 @@ fn select_group_tool(context: &EditorContext, path: &BlockPath) -> Html {
     let diagram = &context.session.config.diagram;
     let group = diagram.enclosing_bridge(path).or_else(|| Some(path.parent()?.0)).unwrap_or_else(|| path.clone());
     let has_group = group != *path;
-    tool_button(strings::SELECT_GROUP, has_group, context.on_select.reform(move |_| Some(group.clone())))
+    tool_button("Select its group", has_group, context.on_select.reform(move |_| Some(group.clone())))
 }
 
 /// Renders the drop-down that adds a new component in front of a block.
 fn insert_before(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
     let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
-    let options = std::iter::once((String::new(), strings::CHOOSE.to_owned())).chain(names).collect();
+    let options = std::iter::once((String::new(), "Choose…".to_owned())).chain(names).collect();
 
     let context = context.clone();
     let path = path.clone();
@@ -134,7 +140,7 @@ fn insert_before(context: &EditorContext, path: &BlockPath, block: &Block) -> Ht
             context.on_edit.emit(Edit::InsertBefore { path: path.clone(), part });
         }
     });
-    select(strings::ADD_BEFORE, options, "", on_insert)
+    select("Add in front", options, "", on_insert)
 }
 
 /// Renders the text of Play mode: the redundancy prompts, or what the tools do while there is no redundancy.
@@ -146,7 +152,7 @@ pub fn play_text(context: &EditorContext) -> Html {
 /// Renders the redundancy prompts. Each answer edits the diagram.
 fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
     html! {
-        <section class="asks-about" aria-label={strings::PROMPTS}>
+        <section class="asks-about" aria-label="Is the redundancy real?">
             <ul>{ for all.into_iter().enumerate().map(|(nth, prompt)| prompt_item(context, nth, prompt)) }</ul>
         </section>
     }
@@ -156,7 +162,7 @@ fn prompt_item(context: &EditorContext, nth: usize, prompt: RedundancyPrompt) ->
     let RedundancyPrompt { needed, n, warning, .. } = prompt;
     let has_warning = !warning.is_empty();
     let label = prompt.question.clone();
-    let options = (1..=n).map(|k| (k.to_string(), strings::answer(k, n, has_warning))).collect();
+    let options = (1..=n).map(|k| (k.to_string(), answer_text(k, n, has_warning))).collect();
 
     let on_edit = context.on_edit.clone();
     let on_select = Callback::from(move |chosen: String| {
@@ -171,6 +177,17 @@ fn prompt_item(context: &EditorContext, nth: usize, prompt: RedundancyPrompt) ->
             { select(label, options, &needed.to_string(), on_select) }
             { for has_warning.then(|| hint(warning)) }
         </li>
+    }
+}
+
+/// Returns the label of an answer to a redundancy prompt.
+fn answer_text(needed: u8, n: u8, is_about_spare: bool) -> String {
+    match (needed, n) {
+        (1, _) if is_about_spare => "It is a spare: one of them is enough".to_owned(),
+        (1, _) => "One is enough".to_owned(),
+        (2, 2) => "Both are needed".to_owned(),
+        (k, n) if k == n => format!("All {n} are needed"),
+        (k, _) => format!("{k} are needed"),
     }
 }
 
@@ -198,12 +215,17 @@ fn k_of_n_fields(context: &EditorContext, path: &BlockPath, k: u8, n: usize, gro
         <div key="counts" class="fields">
             { number_field(context, "block-k", strings::NEEDED, k, [1, n], move |k| edit_k(k, n)) }
             if has_replicas {
-                { number_field(context, "block-n", strings::N_REPLICAS, n, [2, 64], move |n| edit(k, n)) }
+                { number_field(context, "block-n", "Replicas", n, [2, 64], move |n| edit(k, n)) }
             } else {
-                <p class="hint">{ strings::of_members(n) }</p>
+                <p class="hint">{ of_members(n) }</p>
             }
         </div>
     }
+}
+
+/// Returns the text after a group's k field.
+fn of_members(n: u8) -> String {
+    format!("of {n} blocks")
 }
 
 /// Renders a count. It is applied only when the user leaves it, because the 2 of a typed 20 would lower k.
@@ -258,8 +280,21 @@ fn mode_select(context: &EditorContext, name: &Name, spec: &Spec, current: Input
         set_rating(&context, &name, InputValue { text, is_gesture: false });
     });
 
-    let options = InputMode::ALL.map(|mode| (mode.id().to_owned(), strings::input_mode(mode).to_owned())).to_vec();
-    select(strings::INPUT_MODE, options, current.id(), on_select)
+    let options = InputMode::ALL.map(|mode| (mode.id().to_owned(), input_mode(mode).to_owned())).to_vec();
+    select("Enter as", options, current.id(), on_select)
+}
+
+/// Returns the label of an input mode.
+fn input_mode(input_mode: InputMode) -> &'static str {
+    match input_mode {
+        InputMode::Percent => "Percentage",
+        InputMode::Nines => "Number of nines",
+        InputMode::Downtime => "Downtime",
+        InputMode::Mtbf => "MTBF and MTTR",
+        InputMode::Mttf => "MTTF",
+        InputMode::Rate => "Failure rate",
+        InputMode::Log => "Log of outages",
+    }
 }
 
 fn name_field(context: &EditorContext, name: &Name) -> Html {
@@ -277,7 +312,7 @@ fn name_field(context: &EditorContext, name: &Name) -> Html {
     });
 
     let value = strings::component_label(name);
-    html! { <TextField id="block-name" label={strings::NAME} {value} {validate} {on_input} chars_max=24 /> }
+    html! { <TextField id="block-name" label="Name" {value} {validate} {on_input} chars_max=24 /> }
 }
 
 /// Returns the edit that gives a component a typed name, or says why that name is not possible.
@@ -308,10 +343,23 @@ fn value_field(context: &EditorContext, name: &Name, rating: &Rating) -> Html {
         let name = name.clone();
         Callback::from(move |input| set_rating(&context, &name, input))
     };
-    let hint = strings::input_mode_hint(mode);
+    let hint = input_mode_hint(mode);
     html! {
-        <TextField id="block-value" label={strings::VALUE} {hint} value={rating.to_string()} {validate} {on_input} is_live=true
+        <TextField id="block-value" label="Value" {hint} value={rating.to_string()} {validate} {on_input} is_live=true
             quantity={Quantity::Custom} />
+    }
+}
+
+/// Returns example input for a mode.
+fn input_mode_hint(mode: InputMode) -> &'static str {
+    match mode {
+        InputMode::Percent => "such as 99.9% mttr 30m",
+        InputMode::Nines => "such as 3 or 3.5",
+        InputMode::Downtime => "such as 5m/week; year, month, week or day",
+        InputMode::Mtbf => "such as mtbf 1000h mttr 4h",
+        InputMode::Mttf => "such as 2000h",
+        InputMode::Rate => "such as 0.0002/h; h, d or year",
+        InputMode::Log => "such as 1h, 2h, 5h in 200h",
     }
 }
 
@@ -322,7 +370,7 @@ fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, 
         return placeholder();
     }
     let names = others.iter().map(|other| (other.to_string(), other.to_string()));
-    let options = std::iter::once((String::new(), strings::NO_OTHER.to_owned())).chain(names).collect();
+    let options = std::iter::once((String::new(), "no other".to_owned())).chain(names).collect();
     let on_select = {
         let context = context.clone();
         let path = path.clone();
@@ -334,5 +382,5 @@ fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, 
             }
         })
     };
-    select(strings::SAME_COMPONENT, options, "", on_select)
+    select("Same component as", options, "", on_select)
 }

@@ -75,7 +75,7 @@ pub fn AvailabilityLab() -> Html {
     let play = page.add_play_parts(&mut controls);
     let slots = PageSlots {
         class: "core availability",
-        aria_labels: [strings::DIAGRAM_LABEL, strings::SIDE_PANEL],
+        aria_labels: [strings::DIAGRAM_LABEL, "Beside the diagram"],
         fingerprint: Some(&|| run.fingerprint()),
         picture: html! { <>{ page.description() }{ page.animated(Sheet::picture) }</> },
         caption: page.animated(Sheet::caption_view),

@@ -95,11 +95,11 @@ struct Tool {
     icon: &'static str,
 }
 
-const IN_SERIES: Tool = Tool { name: strings::ADD_IN_SERIES, text: "+ series", icon: SERIES_ICON };
-const IN_PARALLEL: Tool = Tool { name: strings::ADD_IN_PARALLEL, text: "+ parallel", icon: PARALLEL_ICON };
-const CRASH: Tool = Tool { name: strings::CRASH, text: strings::CRASH, icon: icon::CRASH };
-const RESTART: Tool = Tool { name: strings::RESTART, text: strings::RESTART, icon: icon::RESTART };
-const REMOVE: Tool = Tool { name: strings::REMOVE, text: strings::REMOVE, icon: icon::BIN };
+const IN_SERIES: Tool = Tool { name: "Add in series", text: "+ series", icon: SERIES_ICON };
+const IN_PARALLEL: Tool = Tool { name: "Add in parallel", text: "+ parallel", icon: PARALLEL_ICON };
+const CRASH: Tool = Tool { name: "Crash", text: "Crash", icon: icon::CRASH };
+const RESTART: Tool = Tool { name: "Restart", text: "Restart", icon: icon::RESTART };
+const REMOVE: Tool = Tool { name: "Remove", text: "Remove", icon: icon::BIN };
 
 impl Tool {
     fn view(&self, is_possible: bool, onclick: Callback<MouseEvent>) -> Html {
@@ -139,8 +139,8 @@ fn more_button(context: &EditorContext) -> Html {
         <button
             type="button"
             class="more block-editor"
-            aria-label={strings::MORE}
-            title={strings::MORE}
+            aria-label="More: rename, k of n, move"
+            title="More: rename, k of n, move"
             aria-expanded={is_expanded}
             onclick={move |_| shows_fields.set(!*shows_fields)}
         >

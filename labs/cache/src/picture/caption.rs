@@ -3,11 +3,10 @@
 use faultline_model::topics::caching::EvictionPolicy;
 use faultline_model::topics::caching::cold_start::{ColdStartOutcome, FLUSH_TIME_S, Mitigations};
 use faultline_model::topics::caching::hits::HitCounts;
-use faultline_platform::format;
+use faultline_platform::format::{self, counted, format_thousands, pluralise_large};
 
 use crate::run::{is_healthy, outage, warm_misses};
 use crate::settings::CacheConfig;
-use crate::strings;
 use crate::strings::{misses_per_thousand, policy_name, since_flush};
 
 /// Seconds after the restart from which an outage is described as lasting.
@@ -16,14 +15,11 @@ const LASTING_S: u32 = 60;
 /// Explains a cold start at one of its seconds.
 pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> String {
     if warm_misses(run) > config.capacity {
-        return format!(
-            "Even before the restart, the cache is too small for this traffic. {}",
-            strings::warm_load(config, run)
-        );
+        return format!("Even before the restart, the cache is too small for this traffic. {}", warm_load(config, run));
     }
     if second < FLUSH_TIME_S {
         let ratio = format::percent_from_ppm(run.warm_ppm, 1);
-        return format!("The [hit ratio](term:hit-ratio) is {ratio}. {}", strings::warm_load(config, run));
+        return format!("The [hit ratio](term:hit-ratio) is {ratio}. {}", warm_load(config, run));
     }
 
     let Some((_, end)) = outage(run) else {
@@ -40,6 +36,16 @@ pub fn cold_start(config: &CacheConfig, run: &ColdStartOutcome, second: u32) -> 
         return "At the moment, requests are answered in time.".to_owned();
     }
     outage_reason(config.mitigations, second).to_owned()
+}
+
+/// Describes the database load with a warm cache.
+fn warm_load(config: &CacheConfig, run: &ColdStartOutcome) -> String {
+    format!(
+        "Of {} a second, {} to the database, which can handle {}.",
+        pluralise_large(run.rate.into(), "request"),
+        counted(warm_misses(run).into(), "misses and goes", "miss and go"),
+        format_thousands(config.capacity.into())
+    )
 }
 
 fn recovery_reason(remedies: Mitigations) -> &'static str {

@@ -22,6 +22,9 @@ pub struct ChartProps {
     pub is_asking: bool,
 }
 
+const PRELIMINARY: &str =
+    "These figures cover only the first requests. Some policies are still warming up, so the order may change.";
+
 /// Returns the chart of a large run with its caption, or `None` for a run that is drawn as slots.
 pub fn chart(props: &ChartProps) -> Option<(Html, String)> {
     let ChartProps { ref config, at, is_narrow, is_playing, is_asking, .. } = *props;
@@ -36,7 +39,7 @@ pub fn chart(props: &ChartProps) -> Option<(Html, String)> {
             } else if props.is_settled {
                 caption::policies(counts, config.policy)
             } else {
-                strings::PRELIMINARY.to_owned()
+                PRELIMINARY.to_owned()
             };
             Some((policies::render(counts, config.policy, is_narrow, is_asking), caption))
         }

@@ -6,6 +6,7 @@
 
 use faultline_model::topics::caching::cold_start::{ColdStartOutcome, END_S, FLUSH_TIME_S, SecondStats};
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::{self, format_thousands, percent_rounded_down};
 use faultline_viz::avatar::{Expression, face};
 use faultline_viz::shapes::{label, rect, squares};
 use yew::prelude::*;
@@ -84,7 +85,7 @@ pub fn render(config: &CacheConfig, run: &ColdStartOutcome, at: Tick, is_narrow:
     let [width, height] = layout.size;
     let class = classes!("morning", is_narrow.then_some("narrow"), is_playing.then_some("playing"));
     html! {
-        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={strings::describe(run, at)}>
+        <svg {class} viewBox={format!("0 0 {width} {height}")} role="img" aria-label={describe(run, at)}>
             { snapshot.lanes() }
             { snapshot.clients() }
             { snapshot.cache() }
@@ -93,6 +94,18 @@ pub fn render(config: &CacheConfig, run: &ColdStartOutcome, at: Tick, is_narrow:
             { snapshot.chart() }
         </svg>
     }
+}
+
+/// Describes the visualisation at time `at`.
+fn describe(run: &ColdStartOutcome, at: Tick) -> String {
+    let second = second_at(run, at);
+    format!(
+        "After {}, {} of requests succeed, and the hit ratio is {}. Database: {}.",
+        format::whole_seconds(at),
+        percent_rounded_down(second.in_time, second.requests),
+        percent_rounded_down(second.hits, second.requests),
+        waiting_text(second),
+    )
 }
 
 /// Returns a path that crosses out the squares at `corners`, to mark timed-out requests.
@@ -148,7 +161,7 @@ impl Snapshot<'_> {
                 <g class={classes!("person", mood.class())} transform={format!("translate({x} {y}) scale({scale})")}>
                     { face(0, mood) }
                 </g>
-                { label("name", [x, below + 20], strings::CLIENTS) }
+                { label("name", [x, below + 20], "Users") }
                 { label("", [x, below + 38], strings::rate(self.run.rate)) }
             </g>
         }
@@ -171,7 +184,7 @@ impl Snapshot<'_> {
                 { label("name", [x + width / 2, y + 22], strings::CACHE) }
                 <path class="free" d={squares(&mut (n_full..n).map(position), self.square_size())} />
                 <path class="full" d={squares(&mut (0..n_full).map(position), self.square_size())} />
-                { label("", [x + width / 2, y + height - 9], strings::filled(self.second.cached, capacity)) }
+                { label("", [x + width / 2, y + height - 9], filled_text(self.second.cached, capacity)) }
             </g>
         }
     }
@@ -201,9 +214,9 @@ impl Snapshot<'_> {
                 <path class="stale" d={squares(&mut (0..n_stale).map(position), self.square_size())} />
                 <path class="stroke" d={strokes(&mut (0..n_stale).map(position), self.square_size())} />
                 <path class="full" d={squares(&mut (n_stale..n).map(position), self.square_size())} />
-                { label(class, [right - 4, below], strings::waiting(self.second)) }
+                { label(class, [right - 4, below], waiting_text(self.second)) }
                 if n > 0 {
-                    { label("end", [right - 4, top - 10], strings::square_legend(unit, fits)) }
+                    { label("end", [right - 4, top - 10], square_legend(unit, fits)) }
                 }
             </g>
         }
@@ -215,11 +228,8 @@ impl Snapshot<'_> {
         let size = 2 * self.square_size();
         let inner = || std::iter::once([x + (width - size) / 2, y + 34]);
         let middle = x + width / 2;
-        let (class, caption) = if is_wasted {
-            ("bad", strings::WASTED_WORK.to_owned())
-        } else {
-            ("", strings::capacity(self.config.capacity))
-        };
+        let (class, caption) =
+            if is_wasted { ("bad", "wasted work".to_owned()) } else { ("", capacity_text(self.config.capacity)) };
         html! {
             <g>
                 { rect("box", [x, y], [width, height]) }
@@ -291,10 +301,10 @@ impl Snapshot<'_> {
                 { self.legend() }
                 if now_s >= FLUSH_TIME_S {
                     <path class="emptied" d={format!("M{emptied_x} {top}V{}", bottom + 6)} />
-                    { label("", [emptied_x, bottom + 20], format!("{FLUSH_TIME_S} s: {}", strings::EMPTIED)) }
+                    { label("", [emptied_x, bottom + 20], format!("{FLUSH_TIME_S} s: restart")) }
                 }
                 if is_lasting_outage {
-                    { label("bad", [(emptied_x + now_x) / 2, top + 24], strings::NO_ANSWER) }
+                    { label("bad", [(emptied_x + now_x) / 2, top + 24], "failed requests") }
                 }
                 { for [1, 2, 3].map(|minutes| tick(FLUSH_TIME_S + 60 * minutes)) }
                 { label("end", [right, bottom + 20], format!("{END_S} s")) }
@@ -309,6 +319,30 @@ impl Snapshot<'_> {
             html! { <><path {class} d={format!("M{x} {}h23", top - 14)} />{ label("start", [x + 28, top - 10], name) }</> }
         };
         let second = left + 28 + 5 * self.layout.pitch;
-        html! { <g>{ entry(left, "in-time", strings::IN_TIME) }{ entry(second, "hits", strings::HITS) }</g> }
+        html! { <g>{ entry(left, "in-time", "successful") }{ entry(second, "hits", "hit ratio") }</g> }
     }
+}
+
+/// Formats the cache's occupancy: `434 of 2,000 slots`.
+fn filled_text(cached: u32, size: u32) -> String {
+    format!("{} of {}", format_thousands(cached.into()), format::pluralise_large(size.into(), "slot"))
+}
+
+/// Describes the length of the database queue.
+fn waiting_text(second: &SecondStats) -> String {
+    match (second.waiting, second.stale) {
+        (0, _) => "empty queue".to_owned(),
+        (n, 0) => format!("{} queued", format_thousands(n.into())),
+        (n, stale) => format!("{} queued ({} timed out)", format_thousands(n.into()), format_thousands(stale.into())),
+    }
+}
+
+/// Returns the legend that says how many requests a square in the queue represents.
+fn square_legend(unit: u32, fits: bool) -> String {
+    if fits { format!("1 square = up to {unit} queries") } else { "only the oldest are drawn".to_owned() }
+}
+
+/// Formats the database's capacity: `capacity 300/s`.
+fn capacity_text(capacity: u32) -> String {
+    format!("capacity {}/s", format_thousands(capacity.into()))
 }

@@ -32,12 +32,12 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is
     let height = TOP + geometry.row_height * rules.len() as i32 + 6;
     let rows = rules.iter().enumerate().map(|(at, counts)| geometry.row(at, counts, selected, is_asking));
 
-    let label = if is_asking { strings::ASKING.to_owned() } else { strings::hit_ratios(rules) };
+    let label = if is_asking { strings::ASKING.to_owned() } else { hit_ratios(rules) };
     let class = classes!("rules", is_narrow.then_some("narrow"), is_asking.then_some("unknown"));
     let legend = match (is_asking, is_narrow) {
-        (true, _) => strings::POLICIES_LEGEND_ASKING,
-        (false, true) => strings::POLICIES_LEGEND_SHORT,
-        (false, false) => strings::POLICIES_LEGEND,
+        (true, _) => "Hits or misses? Not shown yet.",
+        (false, true) => "Solid: hits. Hollow: misses.",
+        (false, false) => "Solid: hits, served by the cache. Hollow: misses, sent to the database.",
     };
     html! {
         <svg {class} viewBox={format!("0 0 {} {height}", geometry.width)} role="img" aria-label={label}>
@@ -45,6 +45,15 @@ pub fn render(rules: &[HitCounts], selected: EvictionPolicy, is_narrow: bool, is
             { for rows }
         </svg>
     }
+}
+
+/// Lists the hit ratio of each policy in one sentence.
+fn hit_ratios(counts: &[HitCounts]) -> String {
+    let one = |counts: &HitCounts| {
+        format!("{} {}", strings::policy_name(counts.policy), format::percent_from_ppm(counts.ppm(), 1))
+    };
+    let all: Vec<String> = counts.iter().map(one).collect();
+    format!("Hit ratios: {}.", all.join(", "))
 }
 
 impl Geometry {

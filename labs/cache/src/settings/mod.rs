@@ -2,7 +2,9 @@
 
 pub mod presses;
 
-use faultline_lab_kit::settings::service_inputs::{LOAD_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs};
+use faultline_lab_kit::settings::service_inputs::{
+    DerivedMetrics, LOAD_RANGE, NumberInput, PER_SECOND, SentencePart, ServiceInputs,
+};
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DurationSetting, IntegerSetting, Lens, SeedSetting, Setting,
     SettingValue, SliderSetting, TextSetting, row, state_row,
@@ -15,6 +17,7 @@ use faultline_model::topics::caching::formulas::{capacity_for, hit_ratio};
 use faultline_model::topics::caching::workload::{AccessPattern, Workload};
 use faultline_model::units::decimal::Decimal;
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::{counted, format_thousands};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_count, parse_integer};
 
@@ -292,10 +295,25 @@ const SERVICE_INPUTS: ServiceInputs<CacheConfig> = ServiceInputs {
         config.set_hits(Some(hits));
         (PER_S.set)(config, Some(load.clamp(LOAD_RANGE[0], LOAD_RANGE[1])));
     },
-    result: strings::derived_metrics,
+    result: derived_metrics,
     replaces: &["room", "traffic"],
     extra_keys: &[],
 };
+
+/// Describes the database load for the user's own figures, with a warm and with a cold cache.
+fn derived_metrics(config: &CacheConfig) -> DerivedMetrics {
+    let load = config.per_s.unwrap_or_default();
+    let misses = (load * u32::from(100 - config.hits_percent())).div_ceil(100);
+    let headline = format!("The database gets {} a second.", counted(misses.into(), "query", "queries"));
+    let detail = match config.capacity {
+        capacity if capacity < misses => "That exceeds its capacity, even with a warm cache.".to_owned(),
+        capacity if capacity < load => {
+            format!("With a cold cache it gets {}, which exceeds its capacity.", format_thousands(load.into()))
+        }
+        _ => format!("With a cold cache it gets {}, which it can handle.", format_thousands(load.into())),
+    };
+    DerivedMetrics { headline, is_bad: config.capacity < load, detail }
+}
 
 /// The user's own load in requests per second, which only the service form shows.
 struct LoadSetting;
@@ -319,10 +337,14 @@ impl SettingValue<CacheConfig> for LoadSetting {
 impl Config for CacheConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("show", strings::VIEW, &ChoiceSetting { lens: lens!(view), choices: VIEWS, name: strings::view }),
-        row("rule", strings::RULE, &ChoiceSetting { lens: lens!(policy), choices: RULES, name: strings::policy })
+        row("show", "View", &ChoiceSetting { lens: lens!(view), choices: VIEWS, name: view_label }),
+        row("rule", "Eviction policy", &ChoiceSetting { lens: lens!(policy), choices: RULES, name: policy_label })
             .advanced_choices(&["clock", "sieve", "s3fifo"]),
-        row("keys", strings::KEYS, &IntegerSetting { lens: KEYS_LENS, min: 100, max: N_KEYS_MAX, stops: KEYS }),
+        row(
+            "keys",
+            "Number of different photos",
+            &IntegerSetting { lens: KEYS_LENS, min: 100, max: N_KEYS_MAX, stops: KEYS },
+        ),
         row(
             "zipf",
             strings::ZIPF,
@@ -331,17 +353,17 @@ impl Config for CacheConfig {
         .in_advanced_panel(),
         row(
             "asks",
-            strings::ACCESS_PATTERN,
-            &ChoiceSetting { lens: lens!(access_pattern), choices: ACCESS_PATTERNS, name: strings::access_pattern },
+            "Access pattern",
+            &ChoiceSetting { lens: lens!(access_pattern), choices: ACCESS_PATTERNS, name: access_pattern_label },
         ),
         row(
             "room",
-            strings::CACHE_SIZE,
+            "Cache size, in photos",
             &IntegerSetting { lens: CACHE_SIZE, min: 1, max: N_KEYS_MAX, stops: CACHE_SIZES },
         ),
         row(
             "db",
-            strings::CAPACITY,
+            "Database capacity, queries per second",
             &IntegerSetting {
                 lens: lens!(capacity),
                 min: CAPACITY_RANGE[0],
@@ -349,10 +371,10 @@ impl Config for CacheConfig {
                 stops: CAPACITIES,
             },
         ),
-        row("busy", strings::BUSY, &SliderSetting { lens: BUSY, min: 5, max: |_| 95 }),
+        row("busy", "Database utilisation with a warm cache, %", &SliderSetting { lens: BUSY, min: 5, max: |_| 95 }),
         row(
             "traffic",
-            strings::TRAFFIC,
+            "Traffic (requests/s)",
             &TextSetting {
                 lens: lens!(traffic),
                 parse: |text| parse_integer(text, 1, RATE_MAX).map(Some),
@@ -360,29 +382,33 @@ impl Config for CacheConfig {
                 control: Control::Stops(TRAFFIC),
             },
         ),
-        row("load", strings::LOAD, &LoadSetting),
+        row("load", "Requests per second", &LoadSetting),
         row(
             "hits",
-            strings::HIT_RATIO,
+            "Hit ratio, %",
             &TextSetting { lens: HITS, parse: parse_hits, format: format_hits, control: Control::Hidden },
         ),
         row(
             "queue",
-            strings::SHORT_QUEUE,
+            "Load shedding: reject excess queries",
             &BoolSetting { lens: lens!(mitigations.has_load_shedding), is_inverted: false },
         ),
         row(
             "each",
-            strings::COALESCE,
+            "Request coalescing: one query per photo",
             &BoolSetting { lens: lens!(mitigations.has_request_coalescing), is_inverted: false },
         ),
-        row("late", strings::LATE, &BoolSetting { lens: lens!(mitigations.keeps_late), is_inverted: false }),
-        row("invalidate", strings::INVALIDATE, &BoolSetting { lens: lens!(invalidates), is_inverted: false }),
-        row("users", strings::USERS, &ChoiceSetting { lens: lens!(n_users), choices: USERS, name: strings::users }),
-        row("do", strings::PRESSES, &PressesSetting),
+        row("late", "Cache late replies too", &BoolSetting { lens: lens!(mitigations.keeps_late), is_inverted: false }),
+        row(
+            "invalidate",
+            "Invalidate the copy after an edit",
+            &BoolSetting { lens: lens!(invalidates), is_inverted: false },
+        ),
+        row("users", "Who asks next", &ChoiceSetting { lens: lens!(n_users), choices: USERS, name: users_label }),
+        row("do", "Requests and edits in the picture", &PressesSetting),
         row(
             "typed",
-            strings::TYPED,
+            "Your requests",
             &TextSetting {
                 lens: lens!(typed),
                 parse: parse_typed,
@@ -390,19 +416,19 @@ impl Config for CacheConfig {
                 control: Control::Text { chars_max: 160 },
             },
         )
-        .hint(strings::TYPED_HINT),
-        row("places", strings::SLOTS, &SliderSetting { lens: lens!(n_slots), min: 1, max: |_| 8 }),
+        .hint("Up to 40 keys, separated by spaces, such as 1 2 3 1."),
+        row("places", "Cache size, in keys", &SliderSetting { lens: lens!(n_slots), min: 1, max: |_| 8 }),
         row(
             "every",
-            strings::READ_INTERVAL,
+            "Mean time between reads",
             &DurationSetting { lens: lens!(read_interval), min: Tick::MILLISECOND, max: Tick::DAY },
         ),
         row(
             "ttl",
-            strings::TTL,
+            "Time to live (TTL)",
             &DurationSetting { lens: lens!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY },
         ),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
+        row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("more"),
         state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
     ];
 
@@ -416,6 +442,40 @@ impl Config for CacheConfig {
             self.at = END;
         }
     }
+}
+
+fn view_label(view: CacheView) -> &'static str {
+    match view {
+        CacheView::ColdStart => "A cache restart",
+        CacheView::Policies => "Eviction policies",
+        CacheView::Photos => "Four photos",
+        CacheView::Typed => "Your own keys",
+    }
+}
+
+/// Describes an eviction policy by what it evicts.
+fn policy_label(policy: EvictionPolicy) -> &'static str {
+    match policy {
+        EvictionPolicy::Fifo => "FIFO: first in, first out",
+        EvictionPolicy::Lru => "LRU: least recently used",
+        EvictionPolicy::Clock => "CLOCK: approximates LRU",
+        EvictionPolicy::Sieve => "SIEVE: drops keys not used again",
+        EvictionPolicy::S3Fifo => "S3-FIFO: drops one-off keys early",
+        EvictionPolicy::Lfu => "LFU: least frequently used",
+        EvictionPolicy::Belady => "Optimal (Bélády): needed latest",
+    }
+}
+
+fn access_pattern_label(access_pattern: AccessPattern) -> &'static str {
+    match access_pattern {
+        AccessPattern::Stay => "Stable popularity",
+        AccessPattern::Change => "The popular photos keep changing",
+        AccessPattern::Scan => "Stable, with periodic scans",
+    }
+}
+
+fn users_label(n_users: u32) -> &'static str {
+    if n_users == CROWD { "12 users at once" } else { "Ana" }
 }
 
 fn parse_hits(text: &str) -> Result<Option<u8>, String> {

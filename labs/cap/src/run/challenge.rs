@@ -17,32 +17,37 @@ pub fn measures() -> Table<CapConfig, AllRuns> {
     let mut table = Table::<CapConfig, AllRuns>::default();
 
     table.count("nodes_*", "3", strings::NODES, |config, _| config.nodes.into());
-    table.count("operations_*", "6", strings::GOAL_OPERATIONS, |_, runs| runs.ap.stats.operations().len());
-    table.count("cut_ms_*", "50", strings::GOAL_PARTITION, |_, runs| partition_ms(&runs.ap));
-    table.count("requests_in_cut_*", "4", strings::GOAL_IN_PARTITION, |_, runs| n_requests_in_partition(&runs.ap));
+    table.count("operations_*", "6", "Requests", |_, runs| runs.ap.stats.operations().len());
+    table.count("cut_ms_*", "50", "Milliseconds of partition", |_, runs| partition_ms(&runs.ap));
+    table.count("requests_in_cut_*", "4", "Requests during the partition", |_, runs| n_requests_in_partition(&runs.ap));
 
-    table.count("cp_refused_*", "0", strings::GOAL_CP_REFUSED, |_, runs| runs.cp.stats.n_refused());
-    table.count("cp_answered_*", "70", strings::GOAL_CP_ANSWERED, |_, runs| {
+    table.count("cp_refused_*", "0", "Requests that fail in CP", |_, runs| runs.cp.stats.n_refused());
+    table.count("cp_answered_*", "70", "Percentage of received requests that CP answers", |_, runs| {
         let counts = runs.cp.stats.counts;
         100 * counts.n_received_answered / counts.n_received.max(1)
     });
-    table.count("cp_paid_out_*", "100", strings::GOAL_CP_PAID_OUT, |_, runs| runs.cp.paid_out() as usize);
+    table.count("cp_paid_out_*", "100", "Money that CP pays out", |_, runs| runs.cp.paid_out() as usize);
     table.bound("cp_slowest_max", "22", millis, |_, runs, max| {
         let slowest = runs.cp.stats.latency.map(|latency| latency.slowest);
         let actual = match slowest {
             Some(slowest) => duration_against(slowest, max.value, labels::duration),
             None => labels::slowest(&runs.cp.stats),
         };
-        Condition::new(max.describe(strings::GOAL_SLOWEST, actual), slowest.is_some_and(|slowest| max.admits(slowest)))
+        Condition::new(
+            max.describe("CP’s slowest request, in ms", actual),
+            slowest.is_some_and(|slowest| max.admits(slowest)),
+        )
     });
 
-    table.count("ap_refused_*", "0", strings::GOAL_AP_REFUSED, |_, runs| runs.ap.stats.n_refused());
-    table.count("ap_conflicts_*", "1", strings::GOAL_CONFLICTS, |_, runs| runs.ap.stats.conflicts.len());
-    table.count("ap_lost_*", "0", strings::GOAL_LOST, |_, runs| runs.ap.stats.n_violations(Property::NoAckedWriteLost));
-    table.count("ap_stale_*", "2", strings::GOAL_STALE, |_, runs| runs.ap.stats.n_violations(Property::NoStaleRead));
-    table.count("paid_out_*", "240", strings::GOAL_PAID_OUT, |_, runs| runs.ap.paid_out() as usize);
+    table.count("ap_refused_*", "0", "Requests that fail in AP", |_, runs| runs.ap.stats.n_refused());
+    table.count("ap_conflicts_*", "1", "Write conflicts in AP", |_, runs| runs.ap.stats.conflicts.len());
+    table.count("ap_lost_*", "0", "Acknowledged writes that AP loses", |_, runs| {
+        runs.ap.stats.n_violations(Property::NoAckedWriteLost)
+    });
+    table.count("ap_stale_*", "2", "Stale reads in AP", |_, runs| runs.ap.stats.n_violations(Property::NoStaleRead));
+    table.count("paid_out_*", "240", "Money that AP pays out", |_, runs| runs.ap.paid_out() as usize);
     table.choice("ap_converged", "yes", labels::CONVERGENCE, |_, runs, wanted| {
-        labels::goal_converged(strings::GOAL_CONVERGED, wanted, &runs.ap.stats)
+        labels::goal_converged("AP’s replicas converge", wanted, &runs.ap.stats)
     });
 
     table.parsed(goal::BREAKS, "CP available", parse_violation, |_, runs, Violation { property, is_cp }| {

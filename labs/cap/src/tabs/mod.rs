@@ -16,6 +16,8 @@ use faultline_lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_ta
 use faultline_lab_kit::sim::counterexample::goal::shorter_run;
 use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable};
 use faultline_lab_kit::sim::page::SimPage;
+use faultline_lab_kit::sim::strings::answered;
+use faultline_model::analysis::checks::Property;
 use faultline_model::sim::history::Command;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
@@ -86,8 +88,24 @@ thread_local! {
 
 /// Renders a one-line summary of each system's run.
 fn scores(props: &CapTabProps) -> Html {
-    let score = |side: &SideRun| paragraph(strings::score(props.page.config(), side));
+    let score = |side: &SideRun| paragraph(score_text(props.page.config(), side));
     html! { <div>{ for props.run.sides.iter().map(score) }</div> }
+}
+
+/// Summarises a run in one line.
+fn score_text(config: &CapConfig, run: &SideRun) -> String {
+    let mut score = format!(
+        "{}: {} answered · {} stale · {} {}",
+        strings::side(run.side),
+        answered(&run.stats),
+        run.stats.n_violations(Property::NoStaleRead),
+        run.stats.conflicts.len(),
+        if run.stats.conflicts.len() == 1 { "conflict" } else { "conflicts" }
+    );
+    if config.story == Story::Bank {
+        score += &format!(" · {} paid out", run.paid_out());
+    }
+    score
 }
 
 static TABS: TabSet<CapTabProps> = TabSet {
@@ -96,7 +114,9 @@ static TABS: TabSet<CapTabProps> = TabSet {
         section(Tab::Run, "Results", results_tab),
         section(Tab::Run, "Guarantees", guarantees),
         section(Tab::Theory, "Definitions, proof, PACELC", |props| theory(&props.page)),
-        section(Tab::Theory, "", |props| folded(strings::DETAILS, details(props))),
+        section(Tab::Theory, "", |props| {
+            folded("Detailed tables: “CA”, timeouts, latency, consistency models and real systems", details(props))
+        }),
         section(Tab::Theory, "etcd · Valkey", |props| {
             real_system_section(&props.page.layout, super::picture::layout::plain_layout)
         }),
@@ -145,11 +165,14 @@ fn details(props: &CapTabProps) -> Html {
     }
 }
 
+const FORK_HINT: &str =
+    "Your action applies to every system at the current time. Later faults are removed, and later requests still run.";
+
 /// Renders the action menu. An action applies to all systems at the playhead.
 pub fn action_menu(page: &SimPage<CapConfig>) -> Html {
     let buttons = client_ops(page.config().story);
     let options = MenuOptions { operations: &buttons, slow: Tick::from_millis(60), skew_us: None };
-    page.action_menu(&options, hint(strings::FORK_HINT))
+    page.action_menu(&options, hint(FORK_HINT))
 }
 
 /// Returns the client operations that the menu offers in each story.
@@ -157,16 +180,16 @@ fn client_ops(story: Story) -> Vec<ClientOpButton> {
     let button = |label, key, action| ClientOpButton { label, key: parse_builtin(key), action };
     match story {
         Story::Register => {
-            vec![button(strings::WRITE, "x", None), button(strings::READ, "x", Some(Command::Read))]
+            vec![button("Write x", "x", None), button("Read x", "x", Some(Command::Read))]
         }
         Story::Bank => vec![
-            button(strings::WITHDRAW, "balance", Some(Command::Withdraw(80))),
-            button(strings::READ_BALANCE, "balance", Some(Command::Read)),
+            button("Withdraw 80", "balance", Some(Command::Withdraw(80))),
+            button("Read the balance", "balance", Some(Command::Read)),
         ],
         Story::Cart => vec![
-            button(strings::ADD_TEA, "cart", Some(Command::Add(parse_builtin("tea")))),
-            button(strings::ADD_JAM, "cart", Some(Command::Add(parse_builtin("jam")))),
-            button(strings::READ_CART, "cart", Some(Command::Read)),
+            button("Add tea", "cart", Some(Command::Add(parse_builtin("tea")))),
+            button("Add jam", "cart", Some(Command::Add(parse_builtin("jam")))),
+            button("Read the cart", "cart", Some(Command::Read)),
         ],
     }
 }

@@ -23,13 +23,18 @@ use crate::strings;
 /// The slider's maximum timeout, in milliseconds.
 const SLIDER_MAX_MS: i32 = 200;
 
+const QUOTES_EXAMPLE: &str = "These tables quote a fixed example, not the picture above: \
+    clients send requests before, during and after one partition.";
+const QUOTES_PICTURE: &str = "These tables run the requests and faults of the picture above under each system.";
+
 /// Says which run the other panels quote. Beside a live run, that is an example which is not on screen yet.
 pub fn example(props: &CapTabProps) -> Html {
     let is_live = props.session().config.scenario.live.until.is_some();
-    let show = button(strings::SHOW_EXAMPLE, change_config(props.session(), |config| config.show = Show::Both));
+    let show =
+        button("Show the example in the picture", change_config(props.session(), |config| config.show = Show::Both));
     html! {
         <div class="quoted-run">
-            { paragraph(if is_live { strings::QUOTES_EXAMPLE } else { strings::QUOTES_PICTURE }) }
+            { paragraph(if is_live { QUOTES_EXAMPLE } else { QUOTES_PICTURE }) }
             <p class="actions" hidden={!is_live}>{ show }</p>
         </div>
     }
@@ -47,8 +52,8 @@ pub fn ca(props: &CapTabProps) -> Html {
     });
     let buttons = html! {
         <p class="actions">
-            { button(strings::ASK_FOR_CA, choose_ca) }
-            { button(strings::PARTITION_CA, add_partition) }
+            { button("1. Try a “CA” system", choose_ca) }
+            { button("2. Partition its network", add_partition) }
         </p>
     };
 
@@ -56,7 +61,11 @@ pub fn ca(props: &CapTabProps) -> Html {
     let config = &props.session().config;
     let is_shown = config.show == Show::Only(Side::Ca) && config.scenario.live.until.is_none();
     let outcome = if is_shown { strings::ca(&props.all_runs().ca) } else { String::new() };
-    panel("ca", strings::CA, vec![hint(strings::CA_HINT), buttons, status(outcome)])
+    panel(
+        "ca",
+        strings::CA,
+        vec![hint("Every write waits for all servers, so any server can answer reads."), buttons, status(outcome)],
+    )
 }
 
 /// Returns a click handler that opens a changed finite scenario.
@@ -81,10 +90,13 @@ pub fn delay(props: &CapTabProps) -> Html {
         "delay",
         strings::DELAY,
         vec![
-            hint(strings::DELAY_HINT),
+            hint(
+                "Here there is no partition, and no message is lost. But a waiting server cannot tell a late message \
+                 from a lost one. The timeout decides.",
+            ),
             lockable("timeout", timeout_slider(props.session())),
             status(strings::delay(&props.session().config, &props.all_runs())),
-            html! { <p class="actions">{ button(strings::SLOW_DOWN, slow) }</p> },
+            html! { <p class="actions">{ button("Try slow messages without a partition", slow) }</p> },
         ],
     )
 }
@@ -93,7 +105,7 @@ fn timeout_slider(session: &Session<CapConfig>) -> Html {
     let timeout = session.config.timeout;
     let field = Slider {
         id: "timeout-ms",
-        label: strings::TIMEOUT_SLIDER,
+        label: "Timeout",
         min: 5,
         max: SLIDER_MAX_MS,
         value: (timeout.0 / Tick::MILLISECOND.0).to_string(),
@@ -108,18 +120,21 @@ fn timeout_slider(session: &Session<CapConfig>) -> Html {
     slider(field, &session.drag, on_slide)
 }
 
+const PACELC_HINT: &str = "PACELC (Abadi, 2012): if there is a partition, choose availability or consistency; \
+    else, choose latency or consistency. The formula holds if requests for the same key do not overlap.";
+
 /// Renders the PACELC panel: the latency of CP and AP without a partition.
 pub fn pacelc(props: &CapTabProps) -> Html {
     let runs = props.all_runs();
     let (cp, ap) = &runs.fault_free;
     let line =
         |name: &'static str, metric: fn(&ClientStats) -> String| row(name, vec![metric(&cp.stats), metric(&ap.stats)]);
-    let mut rows = vec![line(strings::MEDIAN, labels::median), line(strings::SLOWEST, labels::slowest)];
+    let mut rows = vec![line("Median latency", labels::median), line("Maximum latency", labels::slowest)];
     if let Some((cp, ap)) = exact_latency(&props.session().config.finite()) {
-        rows.push(row(strings::EXACT, vec![labels::duration(cp), labels::duration(ap)]));
+        rows.push(row("By formula", vec![labels::duration(cp), labels::duration(ap)]));
     }
-    let columns = head(&[strings::TIMES, strings::side(Side::Cp), strings::side(Side::Ap)]);
-    panel("pacelc", strings::PACELC, vec![table(strings::PACELC, &columns, rows), hint(strings::PACELC_HINT)])
+    let columns = head(&["Time", strings::side(Side::Cp), strings::side(Side::Ap)]);
+    panel("pacelc", strings::PACELC, vec![table(strings::PACELC, &columns, rows), hint(PACELC_HINT)])
 }
 
 /// Renders the same scenario under weak, eventual and strong consistency.
@@ -131,9 +146,16 @@ pub fn levels(props: &CapTabProps) -> Html {
         "levels",
         strings::LEVELS,
         vec![
-            table(strings::LEVELS, &head(&strings::LEVEL_COLUMNS), rows),
-            hint(strings::LEVELS_HINT),
-            html! { <p class="actions">{ button(strings::RUN_LEVELS, run) }</p> },
+            table(
+                strings::LEVELS,
+                &head(&["Model", "Stale reads", "Answered", "Conflicts", "Median latency", "Converged"]),
+                rows,
+            ),
+            hint(
+                "The same requests run under three consistency models. Weak: servers that missed a write never catch \
+                 up. Eventual: they catch up later. Strong: a majority agrees first.",
+            ),
+            html! { <p class="actions">{ button("Compare all three", run) }</p> },
         ],
     )
 }
@@ -149,15 +171,27 @@ fn level_row(SideRun { side, stats }: &SideRun) -> Row {
     row(strings::side(*side), cells)
 }
 
+const DEFINITION_COLUMNS: [&str; 5] =
+    ["Property", "In plain words", "In the theorem", "CP, in the example", "AP, in the example"];
+const DEFINED: [[&str; 3]; 3] = [
+    ["Consistency", "every read gets the latest write", "linearizability: the system behaves like a single copy"],
+    [
+        "Availability",
+        "every request gets a response",
+        "every request received by a replica that does not fail is answered",
+    ],
+    ["Partition tolerance", "the system copes when the network splits", "the network may lose any number of messages"],
+];
+
 /// Renders C, A and P as commonly used, as the theorem defines them, and as observed in the runs.
 pub fn definitions(props: &CapTabProps) -> Html {
     let cp = strings::cap_evidence(&props.all_runs().cp);
     let ap = strings::cap_evidence(&props.all_runs().ap);
     let line = |((terms, cp), ap): ((&[&'static str; 3], String), String)| {
-        stackable_row(terms[0], &strings::DEFINITION_COLUMNS, vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
+        stackable_row(terms[0], &DEFINITION_COLUMNS, vec![terms[1].to_owned(), terms[2].to_owned(), cp, ap])
     };
-    let rows = strings::DEFINED.iter().zip(cp).zip(ap).map(line).collect();
-    let columns = head(&strings::DEFINITION_COLUMNS);
+    let rows = DEFINED.iter().zip(cp).zip(ap).map(line).collect();
+    let columns = head(&DEFINITION_COLUMNS);
     panel(
         "definitions",
         strings::DEFINITIONS,
@@ -168,7 +202,7 @@ pub fn definitions(props: &CapTabProps) -> Html {
                 strings::cap_summary(&props.all_runs().cp),
                 strings::cap_summary(&props.all_runs().ap)
             )),
-            hint(strings::DEFINITIONS_HINT),
+            hint("In the theorem: Gilbert and Lynch, 2002."),
         ],
     )
 }
@@ -181,18 +215,63 @@ fn stackable_row(name: &'static str, columns: &[&'static str], cells: Vec<String
     Row { cells: columns[1..].iter().zip(cells).map(cell).collect(), ..row(name, Vec::new()) }
 }
 
+const SYSTEM_COLUMNS: [&str; 4] = ["System", "During a partition, by default", "What changes that", "Source"];
+const KNOWN_SYSTEMS: [[&str; 4]; 7] = [
+    [
+        "ZooKeeper",
+        "C: writes need a majority; any server answers reads, which may be stale",
+        "sync before a read",
+        "Programmer’s Guide",
+    ],
+    [
+        "etcd",
+        "C: writes and reads need a majority, and otherwise time out",
+        "serializable reads (--consistency=s): any member answers",
+        "API guarantees",
+    ],
+    [
+        "HBase",
+        "C: one server per region; without it the region waits",
+        "Consistency.TIMELINE: read-only copies answer",
+        "Reference Guide",
+    ],
+    ["MongoDB, majority", "C: a primary without a majority steps down", "w: 1, or reading from secondaries", "Manual"],
+    [
+        "Cassandra",
+        "A at ONE: both sides carry on, and the last write wins",
+        "QUORUM; SERIAL for one order",
+        "Documentation",
+    ],
+    [
+        "DynamoDB",
+        "default reads may be stale",
+        "ConsistentRead; global tables accept writes everywhere",
+        "Developer Guide",
+    ],
+    [
+        "Riak",
+        "A: sloppy quorums let both sides carry on",
+        "pr and pw count primary replicas only; allow_mult keeps siblings",
+        "Riak KV documentation",
+    ],
+];
+
 /// Renders the table that classifies well-known systems.
 pub fn known_systems() -> Html {
-    let line = |[name, rest @ ..]: &[&'static str; 4]| {
-        stackable_row(name, &strings::SYSTEM_COLUMNS, rest.map(str::to_owned).to_vec())
-    };
-    let rows = strings::KNOWN_SYSTEMS.iter().map(line).collect();
+    let line =
+        |[name, rest @ ..]: &[&'static str; 4]| stackable_row(name, &SYSTEM_COLUMNS, rest.map(str::to_owned).to_vec());
+    let rows = KNOWN_SYSTEMS.iter().map(line).collect();
     panel(
         "known",
         strings::SYSTEMS,
-        vec![table(strings::SYSTEMS, &head(&strings::SYSTEM_COLUMNS), rows), hint(strings::SYSTEMS_HINT)],
+        vec![
+            table(strings::SYSTEMS, &head(&SYSTEM_COLUMNS), rows),
+            hint("The letters belong to a request and its settings, not to a product."),
+        ],
     )
 }
+
+const AS_SCENARIO: &str = "Open as a scenario with editable steps";
 
 /// Renders the settings that have no control elsewhere.
 pub fn settings(props: &CapTabProps) -> Html {
@@ -202,12 +281,14 @@ pub fn settings(props: &CapTabProps) -> Html {
             live_example(session),
             live_servers(session),
             fields(session, "", &["merge", "lat", "timeout", "sync"]),
-            html! { <p class="actions">{ button(strings::AS_SCENARIO, change_config(session, |_| {})) }</p> },
+            html! { <p class="actions">{ button(AS_SCENARIO, change_config(session, |_| {})) }</p> },
         ],
         None => vec![fields(session, "", &["story", "side", "nodes", "merge", "lat", "timeout", "sync"])],
     };
     panel("settings", strings::SETTINGS, parts)
 }
+
+const LIVE_NODES_HINT: &str = "A live run has three servers. Any other number opens a scenario with editable steps.";
 
 /// Renders the number of servers in a live run. Any other number exists only as a finite scenario.
 fn live_servers(session: &Session<CapConfig>) -> Html {
@@ -219,7 +300,7 @@ fn live_servers(session: &Session<CapConfig>) -> Html {
         session.play_in_view(scene.with(nodes, scene.story));
     });
     let servers = select(strings::NODES, options, &LIVE_NODES.to_string(), on_select);
-    lockable("nodes", html! { <><div class="fields">{ servers }</div>{ hint(strings::LIVE_NODES_HINT) }</> })
+    lockable("nodes", html! { <><div class="fields">{ servers }</div>{ hint(LIVE_NODES_HINT) }</> })
 }
 
 /// Renders the choice of example in a live run. The cart exists only as a finite scenario.

@@ -1,11 +1,12 @@
 //! Challenge conditions of the replication strategies lab.
 
 use faultline_lab_kit::goals::values::whole;
-use faultline_lab_kit::goals::{Condition, Table};
+use faultline_lab_kit::goals::{Condition, ConditionText, Table};
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::pluralise;
 use faultline_platform::query_values::parse_duration_in;
 
-use super::{FAMILIES, FamiliesRun, Measure, count};
+use super::{FAMILIES, FamiliesRun, Family, Measure, count};
 use crate::picture::words;
 use crate::settings::FamiliesConfig;
 use crate::settings::cases::{Case, RUNS};
@@ -27,13 +28,11 @@ pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
         "between_min",
         "20ms",
         |text| parse_duration_in(text, Tick::ZERO, Tick::MINUTE),
-        |config, _, min| {
-            Condition::new(strings::goal_wan_latency(&min.value.to_string()), min.admits(config.wan_latency))
-        },
+        |config, _, min| Condition::new(goal_wan_latency(&min.value.to_string()), min.admits(config.wan_latency)),
     );
     let cases: Vec<_> = RUNS.iter().filter_map(|(name, case)| Some((*name, (*case)?))).collect();
     table.choice("run", "cut", &cases, |config, _, case| {
-        Condition::new(strings::goal_case(words::case(case)), Case::of(config) == Some(case))
+        Condition::new(goal_case(words::case(case)), Case::of(config) == Some(case))
     });
 
     table.parsed("writes_min", "2", whole, |_, run, min| enough_requests(run, RequestKind::Write, min));
@@ -43,11 +42,39 @@ pub fn measures() -> Table<FamiliesConfig, FamiliesRun> {
         for (name, measure) in COUNTED {
             table.bound(&format!("{}_{name}_*", family.key()), "1", whole, move |_, run, bound| {
                 let actual = count(&run.sides[side], measure).unwrap_or_default();
-                Condition::new(strings::goal(family, measure, bound.is_max, bound.value, actual), bound.admits(actual))
+                Condition::new(goal_text(family, measure, bound.is_max, bound.value, actual), bound.admits(actual))
             });
         }
     }
     table
+}
+
+fn goal_wan_latency(min: &str) -> String {
+    format!("The data centres are at least {min} apart, one way")
+}
+
+fn goal_case(name: &str) -> String {
+    format!("The case is “{}”", name.replace('\n', " "))
+}
+
+/// `Single-leader loses at least 1 acknowledged write (this run: 0)`.
+fn goal_text(strategy: Family, metric: Measure, is_max: bool, limit: usize, actual: usize) -> ConditionText {
+    let (verb, noun) = match metric {
+        Measure::Lost => ("loses", "acknowledged write"),
+        Measure::StaleReads => ("serves", "stale read"),
+        Measure::Conflicts => ("has", "write conflict"),
+        _ => ("fails", "request"),
+    };
+    let wanted = format!("{} {verb} {}", strings::family(strategy), bound_text(is_max, limit, noun));
+    ConditionText::this_run(wanted, actual)
+}
+
+fn bound_text(is_max: bool, limit: usize, noun: &str) -> String {
+    match (is_max, limit) {
+        (true, 0) => format!("no {noun}"),
+        (true, _) => format!("at most {}", pluralise(limit, noun)),
+        (false, _) => format!("at least {}", pluralise(limit, noun)),
+    }
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -60,7 +87,11 @@ fn enough_requests(run: &FamiliesRun, kind: RequestKind, min: usize) -> Conditio
     let is_write = kind == RequestKind::Write;
     let n = run.sides[0].operations().iter().filter(|operation| operation.command.is_write() == is_write).count();
     let noun = if is_write { "write" } else { "read" };
-    Condition::new(strings::goal_requests(noun, min, n), n >= min)
+    Condition::new(goal_requests(noun, min, n), n >= min)
+}
+
+fn goal_requests(noun: &str, min: usize, actual: usize) -> ConditionText {
+    ConditionText::this_run(format!("The clients send {}", bound_text(false, min, noun)), actual)
 }
 
 #[cfg(test)]

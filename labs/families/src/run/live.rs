@@ -16,7 +16,7 @@ use super::lane::{Lane, Stores};
 use super::{Family, lost_writes};
 use crate::picture::words::client_name;
 use crate::settings::{Clients, FamiliesConfig};
-use crate::strings::{describe_change, family, result_sentence};
+use crate::strings::{family, result_sentence};
 
 /// Plays one design up to `until`, calling `watch` after each event at a server.
 pub fn play_design<P: Protocol>(
@@ -100,4 +100,14 @@ pub fn live_report(config: &FamiliesConfig, until: Tick) -> String {
         text += &format!("{}: {sentence}\n", action.at.compact());
     }
     text
+}
+
+/// Describes a setting change in a live run.
+fn describe_change(key: &str, value: &str) -> String {
+    match key {
+        "acks" => format!("The single leader now waits for {value} of its followers."),
+        "w" => format!("The leaderless write quorum is now {value}."),
+        "r" => format!("The leaderless read quorum is now {value}."),
+        _ => format!("The setting {key} is now {value}."),
+    }
 }

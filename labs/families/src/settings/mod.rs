@@ -22,7 +22,6 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, n_clients, parse_builtin, parse_latency};
 
 use self::cases::{Case, RunValue};
-use super::strings;
 
 /// Number of data centres, each with one replica and one client.
 pub const SITES: u8 = 3;
@@ -181,7 +180,7 @@ impl Config for FamiliesConfig {
         live_params::live_setting(),
         row(
             "between",
-            strings::WAN_LATENCY,
+            "One-way delay between data centres",
             &DurationSetting {
                 lens: Lens { get: |config: &Self| config.wan_latency, set: Self::set_wan_latency },
                 min: Tick::ZERO,
@@ -190,7 +189,7 @@ impl Config for FamiliesConfig {
         ),
         row(
             "lat",
-            strings::LATENCY,
+            "Latency inside a data centre",
             &TextSetting {
                 lens: lens!(latency),
                 parse: parse_latency,
@@ -198,25 +197,29 @@ impl Config for FamiliesConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LATENCY_HINT),
-        row("acks", strings::ACKS, &SliderSetting { lens: lens!(acks), min: 0, max: |_| SITES - 1 }),
+        .hint("1ms, 1ms..4ms, exp 2ms, lnkd-ssd"),
+        row(
+            "acks",
+            "Single-leader: synchronous followers",
+            &SliderSetting { lens: lens!(acks), min: 0, max: |_| SITES - 1 },
+        ),
         row(
             "failover",
-            strings::FAILOVER,
-            &ChoiceSetting { lens: lens!(has_failover), choices: OFF_ON, name: strings::switch },
+            "Single-leader: failover",
+            &ChoiceSetting { lens: lens!(has_failover), choices: OFF_ON, name: switch_label },
         ),
-        row("r", strings::READ_QUORUM, &SliderSetting { lens: lens!(r), min: 1, max: |_| SITES }),
-        row("w", strings::WRITE_QUORUM, &SliderSetting { lens: lens!(w), min: 1, max: |_| SITES }),
+        row("r", "Leaderless: read quorum (R)", &SliderSetting { lens: lens!(r), min: 1, max: |_| SITES }),
+        row("w", "Leaderless: write quorum (W)", &SliderSetting { lens: lens!(w), min: 1, max: |_| SITES }),
         row(
             "conflicts",
-            strings::CONFLICTS,
-            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts },
+            "Conflict resolution",
+            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: conflicts_label },
         ),
-        row("writes", strings::WRITES, &PercentSetting { lens: lens!(writes) }),
+        row("writes", "Writes among all operations, in percent", &PercentSetting { lens: lens!(writes) }),
         row(
             "clients",
-            strings::CLIENTS,
-            &ChoiceSetting { lens: lens!(clients), choices: CLIENTS, name: strings::clients },
+            "Clients of the live run",
+            &ChoiceSetting { lens: lens!(clients), choices: CLIENTS, name: clients_label },
         )
         .link_only("settings"),
         scenario::seed().advanced("settings"),
@@ -227,6 +230,29 @@ impl Config for FamiliesConfig {
     ];
 
     fingerprint_field!(scenario.trace);
+}
+
+/// Returns the label of an on/off setting.
+fn switch_label(is_on: bool) -> &'static str {
+    if is_on { "on" } else { "off" }
+}
+
+/// Returns the label of a conflict-resolution strategy.
+fn conflicts_label(conflicts: Conflicts) -> &'static str {
+    match conflicts {
+        Conflicts::LastWriteWins => "last write wins",
+        Conflicts::Siblings => "keep both, as siblings",
+        Conflicts::Merge => "merge the carts",
+    }
+}
+
+/// Returns the label of a live workload.
+fn clients_label(clients: Clients) -> &'static str {
+    match clients {
+        Clients::Fixed => "only Ana writes, always to A",
+        Clients::InTurn => "Ana and Ben write in turn",
+        Clients::Together => "Ana and Ben write at once",
+    }
 }
 
 #[cfg(test)]

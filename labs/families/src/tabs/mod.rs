@@ -17,6 +17,7 @@ use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
 use faultline_lab_kit::sim::page::{PageRun, SimPage};
 use faultline_lab_kit::sim::strings as labels;
+use faultline_lab_kit::sim::strings::duration;
 use faultline_lab_kit::sim::system::System;
 use faultline_model::sim::history::Command;
 use faultline_model::units::tick::Tick;
@@ -126,7 +127,7 @@ fn results_tab(props: &FamiliesTabProps) -> Html {
     let named = named_stats(&run);
     let live = props.config.scenario.live.until.map(|until| {
         let histories: Vec<_> = named.iter().map(|(name, stats)| (*name, stats.operations())).collect();
-        html! { <>{ hint(strings::counted_until(until)) }{ history_link::links(LAB.id, &histories, NEVER) }</> }
+        html! { <>{ hint(counted_until(until)) }{ history_link::links(LAB.id, &histories, NEVER) }</> }
     });
     html! {
         <>
@@ -136,6 +137,10 @@ fn results_tab(props: &FamiliesTabProps) -> Html {
     }
 }
 
+fn counted_until(until: Tick) -> String {
+    format!("This covers the live run up to {}. Pause the run to bring it up to date.", duration(until))
+}
+
 fn responses_tab(props: &FamiliesTabProps) -> Html {
     let run = props.run();
     let playhead = &props.playhead;
@@ -143,19 +148,22 @@ fn responses_tab(props: &FamiliesTabProps) -> Html {
     html! { <div class="panels">{ results_table(&named, playhead) }{ verdict_table(&named, playhead) }</div> }
 }
 
+const FORK_HINT: &str = "Each of the three data centres has one server and one client. \
+    What you do happens at the time shown, in all three systems. Later faults are removed. Later requests still run.";
+
 /// Renders the menu of actions, which apply to all three designs at the playhead.
 pub fn action_menu(props: &FamiliesTabProps) -> Html {
     let Some(page) = props.finite_page() else { return placeholder() };
     let operations = [
-        ClientOpButton { label: strings::WRITE_X, key: parse_builtin("x"), action: None },
-        ClientOpButton { label: strings::READ_X, key: parse_builtin("x"), action: Some(Command::Read) },
+        ClientOpButton { label: "Write x", key: parse_builtin("x"), action: None },
+        ClientOpButton { label: "Read x", key: parse_builtin("x"), action: Some(Command::Read) },
         ClientOpButton {
-            label: strings::ADD_TEA,
+            label: "Add tea to the cart",
             key: parse_builtin("cart"),
             action: Some(Command::Add(parse_builtin("tea"))),
         },
-        ClientOpButton { label: strings::READ_CART, key: parse_builtin("cart"), action: Some(Command::Read) },
+        ClientOpButton { label: "Read the cart", key: parse_builtin("cart"), action: Some(Command::Read) },
     ];
     let actions = MenuOptions { operations: &operations, slow: Tick::from_millis(200), skew_us: Some(-200_000) };
-    page.action_menu(&actions, hint(strings::FORK_HINT))
+    page.action_menu(&actions, hint(FORK_HINT))
 }

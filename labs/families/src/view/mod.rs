@@ -107,7 +107,7 @@ pub fn FamiliesLab() -> Html {
     let known_fingerprint = || (*fingerprint).clone().unwrap_or_default();
     let page = PageSlots {
         class: "simulated families side-by-side",
-        aria_labels: [strings::VISUALISATION, strings::CONTROLS],
+        aria_labels: ["The three designs", "Guide and controls"],
         fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
         picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
         caption: caption_view(&session.config, comparison, &playhead, layout.is_asking()),
@@ -167,10 +167,12 @@ fn story_cases(story: &[Exercise]) -> Vec<Option<Case>> {
     story.iter().map(|step| Case::of(&scene::parse(&step.scene.query))).collect()
 }
 
+const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
+
 fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, is_asking: bool) -> Html {
     let onkeydown = (!is_asking).then(|| playhead.on_key());
     html! {
-        <div class="squared" role="group" tabindex="0" aria-label={strings::KEYBOARD_HELP} data-setting="run do" {onkeydown}>
+        <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP} data-setting="run do" {onkeydown}>
             { animated(playhead, move |at| picture.view(&ComparisonFrame::at(&comparison, at, is_asking))) }
         </div>
     }
@@ -191,16 +193,18 @@ fn caption_view(config: &FamiliesConfig, comparison: Rc<Comparison>, playhead: &
     caption_of(text)
 }
 
+const HEAL: &str = "Heal the partition";
+
 /// Renders the button for the faults that the picture does not offer.
 fn fault_button(comparison: &Comparison, actions: &Actions, selection: &UseStateHandle<ControlsState>) -> Html {
     if !actions.playhead.is_open_ended() {
         let selection = selection.clone();
         let open = move |_| selection.set(ControlsState { selected: Some(Selection::Replica(0)), ..*selection });
-        return button(strings::MORE_FAULTS, Callback::from(open));
+        return button("More faults", Callback::from(open));
     }
     let is_partitioned = comparison.lanes[0].faults_at(actions.playhead.at + Tick::from_micros(100)).is_partitioned();
     let onclick = actions.handler(Actions::toggle_partition).reform(move |_| is_partitioned);
-    html! { <button type="button" {onclick}>{ if is_partitioned { strings::HEAL } else { strings::CUT_OFF } }</button> }
+    html! { <button type="button" {onclick}>{ if is_partitioned { HEAL } else { "Cut A off" } }</button> }
 }
 
 /// Returns the controls. `table` is the scorecard, if the picture lacks it. `choices` adds the story's two settings.

@@ -9,9 +9,10 @@ pub mod report;
 use std::rc::Rc;
 
 use faultline_lab_kit::sections::last_result::LastResult;
+use faultline_model::partitioning::placement::ring::node_label;
 use faultline_model::topics::kubernetes::{
-    DetailedOutcome, Details, EventKind, Incident, KubernetesOutcome, PodPhase, PodSnapshot, PodStatus, Script,
-    Settings, Snapshot, run_script,
+    ActionRecord, DetailedOutcome, Details, EventKind, Incident, KubernetesOutcome, PodPhase, PodSnapshot, PodStatus,
+    Script, Settings, Snapshot, run_script,
 };
 use faultline_model::units::tick::Tick;
 use faultline_viz::playback::event_list;
@@ -91,19 +92,49 @@ impl Run {
         let mut lines = Vec::new();
         for event in &self.outcome().events {
             while let Some(record) = actions.next_if(|record| record.at_s <= event.at_s) {
-                lines.push((record.at_s, strings::action(record)));
+                lines.push((record.at_s, describe_action(record)));
             }
             lines.push((event.at_s, word(&event.kind)));
         }
-        lines.extend(actions.map(|record| (record.at_s, strings::action(record))));
+        lines.extend(actions.map(|record| (record.at_s, describe_action(record))));
         lines
     }
 
     /// Builds the playback index, with a stop at each line of the log.
     pub fn trace_index(&self) -> Rc<TraceIndex> {
-        let stops = self.log(strings::event).into_iter().map(|(at_s, sentence)| (seconds(at_s), sentence));
+        let stops = self.log(describe_event).into_iter().map(|(at_s, sentence)| (seconds(at_s), sentence));
         let end = seconds(self.settings.end_s.into());
         event_list::index_from_events(stops.collect(), self.outcome().fingerprint(), end)
+    }
+}
+
+/// Describes a press for the log.
+fn describe_action(record: &ActionRecord) -> String {
+    if record.has_effect { record.action.to_string() } else { format!("{}, which changes nothing", record.action) }
+}
+
+/// Describes an event for the log.
+fn describe_event(kind: &EventKind) -> String {
+    match *kind {
+        EventKind::Incident { incident: Incident::NodeFailure, node, .. } => {
+            format!("node {} fails and stops sending heartbeats", node_label(node.into()))
+        }
+        EventKind::Incident { incident: Incident::Load, times, .. } => format!("the load rises {times}-fold"),
+        EventKind::DatabaseRecovered => "the database recovers".to_owned(),
+        EventKind::NotReady { node } => {
+            format!("node {} is marked NotReady and receives no more requests", node_label(node.into()))
+        }
+        EventKind::Evicted { node, n } => {
+            format!("Kubernetes evicts {} from node {}", strings::pods(n.into()), node_label(node.into()))
+        }
+        EventKind::Scaled { from, to, utilisation_percent } => {
+            format!(
+                "the autoscaler measures {utilisation_percent}\u{a0}% utilisation and scales from {from} to {to} pods"
+            )
+        }
+        EventKind::Created { n } => format!("Kubernetes schedules {}", strings::pods(n.into())),
+        EventKind::Started { n } => format!("{} finished starting", strings::pods(n.into())),
+        _ => kind.to_string(),
     }
 }
 

@@ -85,62 +85,102 @@ pub fn whole_seconds(at: Tick) -> u32 {
 impl Config for HealingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("busy", strings::BUSY, &IntegerSetting { lens: BUSY_PERCENT, min: 10, max: 100, stops: BUSY }),
+        row(
+            "busy",
+            "Utilisation of each pod (%)",
+            &IntegerSetting { lens: BUSY_PERCENT, min: 10, max: 100, stops: BUSY },
+        ),
         row(
             "trouble",
-            strings::INCIDENT,
+            "Incident after one minute",
             &ChoiceSetting { lens: INCIDENT, choices: INCIDENTS, name: strings::incident },
         ),
-        row("times", strings::LOAD_FACTOR, &SliderSetting { lens: lens!(run.load_times), min: 2, max: |_| 10 })
-            .in_optional_section(),
         row(
-            "version",
-            strings::VERSION,
-            &ChoiceSetting { lens: lens!(run.version), choices: VERSIONS, name: strings::version },
+            "times",
+            "Load spike: multiple of the normal load",
+            &SliderSetting { lens: lens!(run.load_times), min: 2, max: |_| 10 },
         )
         .in_optional_section(),
-        row("slow", strings::SLOW, &IntegerSetting { lens: lens!(run.slow_s), min: 1, max: 1_800, stops: SLOWS })
-            .in_optional_section(),
-        row("nodes", strings::NODES, &SliderSetting { lens: lens!(run.n_nodes), min: 1, max: |_| 10 }),
-        row("pods", strings::PODS, &SliderSetting { lens: lens!(run.n_pods), min: 1, max: |_| 50 }),
-        row("limit", strings::LIMIT, &SliderSetting { lens: lens!(run.limit), min: 1, max: |_| 10 })
-            .advanced("nodes-and-pods"),
-        row("start", strings::START, &IntegerSetting { lens: lens!(run.start_s), min: 1, max: 300, stops: STARTS }),
-        row("grace", strings::GRACE, &IntegerSetting { lens: lens!(run.grace_s), min: 20, max: 600, stops: GRACES }),
-        row("luck", strings::EARLY_DETECTION, &SliderSetting { lens: lens!(run.phase_s), min: 0, max: |_| 15 })
-            .link_only("silence"),
+        row(
+            "version",
+            "The new version",
+            &ChoiceSetting { lens: lens!(run.version), choices: VERSIONS, name: version_label },
+        )
+        .in_optional_section(),
+        row(
+            "slow",
+            "Duration of the database slowdown (s)",
+            &IntegerSetting { lens: lens!(run.slow_s), min: 1, max: 1_800, stops: SLOWS },
+        )
+        .in_optional_section(),
+        row("nodes", "Nodes", &SliderSetting { lens: lens!(run.n_nodes), min: 1, max: |_| 10 }),
+        row("pods", "Desired pods (replicas)", &SliderSetting { lens: lens!(run.n_pods), min: 1, max: |_| 50 }),
+        row(
+            "limit",
+            "CPU limit per pod (its request is 1)",
+            &SliderSetting { lens: lens!(run.limit), min: 1, max: |_| 10 },
+        )
+        .advanced("nodes-and-pods"),
+        row(
+            "start",
+            "Pod start-up time (s)",
+            &IntegerSetting { lens: lens!(run.start_s), min: 1, max: 300, stops: STARTS },
+        ),
+        row(
+            "grace",
+            "Grace period for heartbeats (s)",
+            &IntegerSetting { lens: lens!(run.grace_s), min: 20, max: 600, stops: GRACES },
+        ),
+        row(
+            "luck",
+            "Time saved by the timing of heartbeats and checks (s)",
+            &SliderSetting { lens: lens!(run.phase_s), min: 0, max: |_| 15 },
+        )
+        .link_only("silence"),
         row(
             "tolerate",
-            strings::TOLERATION,
+            "Toleration before eviction (s)",
             &IntegerSetting { lens: lens!(run.toleration_s), min: 0, max: 1_800, stops: TOLERATIONS },
         ),
-        row("ready", strings::READINESS, &BoolSetting { lens: lens!(run.has_readiness), is_inverted: false }),
-        row("asks", strings::PROBE_DATABASE, &BoolSetting { lens: lens!(run.asks_database), is_inverted: false }),
-        row("probe", strings::PROBE, &SliderSetting { lens: lens!(run.probe_s), min: 1, max: |_| 60 })
-            .advanced("probes"),
-        row("failures", strings::FAILURES, &SliderSetting { lens: lens!(run.n_failures), min: 1, max: |_| 10 })
+        row("ready", "Readiness probe", &BoolSetting { lens: lens!(run.has_readiness), is_inverted: false }),
+        row(
+            "asks",
+            "Liveness probe queries the database",
+            &BoolSetting { lens: lens!(run.asks_database), is_inverted: false },
+        ),
+        row("probe", "Liveness probe interval (s)", &SliderSetting { lens: lens!(run.probe_s), min: 1, max: |_| 60 })
             .advanced("probes"),
         row(
+            "failures",
+            "Failed probes before a restart",
+            &SliderSetting { lens: lens!(run.n_failures), min: 1, max: |_| 10 },
+        )
+        .advanced("probes"),
+        row(
             "surge",
-            strings::SURGE,
+            "Rolling update: maximum surge (%)",
             &IntegerSetting { lens: lens!(run.surge_percent), min: 0, max: 100, stops: PERCENTS },
         )
         .advanced("changes"),
         row(
             "missing",
-            strings::UNAVAILABLE,
+            "Rolling update: maximum unavailable (%)",
             &IntegerSetting { lens: lens!(run.unavailable_percent), min: 0, max: 100, stops: PERCENTS },
         ),
         row(
             "scale",
-            strings::TARGET,
-            &ChoiceSetting { lens: lens!(run.target_percent), choices: TARGETS, name: strings::target },
+            "Autoscaler: target utilisation",
+            &ChoiceSetting { lens: lens!(run.target_percent), choices: TARGETS, name: target_label },
         ),
-        row("run", strings::RUN, &IntegerSetting { lens: MINUTES, min: 3, max: RUN_MINUTES_MAX, stops: LENGTHS })
-            .advanced("what-happens"),
+        row(
+            "run",
+            "Length of the run (minutes)",
+            &IntegerSetting { lens: MINUTES, min: 3, max: RUN_MINUTES_MAX, stops: LENGTHS },
+        )
+        .advanced("what-happens"),
         row(
             FAULTS_KEY,
-            strings::PRESSES,
+            "Presses on pods and nodes",
             &TextSetting {
                 lens: lens!(script.actions),
                 parse: parse_actions,
@@ -158,6 +198,25 @@ impl Config for HealingConfig {
         if key == "trouble" && self.script.has_incident && self.initial_time() < seconds(INCIDENT_S) {
             self.at = None;
         }
+    }
+}
+
+fn version_label(version: Version) -> &'static str {
+    match version {
+        Version::Good => "works",
+        Version::Slow => "needs twice the CPU per request",
+        Version::Broken => "never becomes ready",
+    }
+}
+
+fn target_label(target: Option<u8>) -> &'static str {
+    match target {
+        None => "no autoscaler",
+        Some(50) => "50 %",
+        Some(60) => "60 %",
+        Some(70) => "70 %",
+        Some(80) => "80 %",
+        Some(_) => "90 %",
     }
 }
 

@@ -35,13 +35,15 @@ pub struct HealingRun {
 /// Props of the lazy-loaded views.
 pub type HealingTabProps = TimelineTabProps<HealingRun>;
 
+const GUARANTEES: &str = "Guarantees";
+
 static TABS: TabSet<HealingTabProps> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |props| theory(&props.run.session.config.run)),
-        section(Tab::Run, strings::GUARANTEES, guarantees_tab),
+        section(Tab::Run, GUARANTEES, guarantees_tab),
         section(Tab::Run, RESULTS, results_tab),
         section(Tab::Run, LOG, |props| props.page.log(format::whole_seconds)),
-        section(Tab::Settings, strings::SETTINGS, |props| client_only(|| settings_tab(&props.run.session))),
+        section(Tab::Settings, "Cluster · Probes", |props| client_only(|| settings_tab(&props.run.session))),
         section(Tab::Settings, ADVANCED, |props| advanced(&props.run.session)),
     ],
     condition: |HealingTabProps { run, .. }, name, value| measures().evaluate(name, value, &(), &run.finished),
@@ -55,7 +57,7 @@ pub fn render_tabs(props: &HealingTabProps) -> Html {
 
 fn guarantees_tab(HealingTabProps { run, page }: &HealingTabProps) -> Html {
     let lines = strings::verdicts(&run.finished);
-    panel("guarantees", strings::GUARANTEES, vec![verdicts(&lines, &page.playhead)])
+    panel("guarantees", GUARANTEES, vec![verdicts(&lines, &page.playhead)])
 }
 
 fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
@@ -64,8 +66,13 @@ fn results_tab(HealingTabProps { run, .. }: &HealingTabProps) -> Html {
     let origin = run.finished.result.disturbed_s.map_or_else(placeholder, |at_s| {
         hint(format!("These times count from the first incident or press, which is at {at_s}\u{a0}s in the log."))
     });
-    panel("results", RESULTS, vec![table(RESULTS, &head(&strings::RESULTS_HEAD), rows.collect()), origin])
+    panel("results", RESULTS, vec![table(RESULTS, &head(&["Measure", "This run", "Formula"]), rows.collect()), origin])
 }
+
+const PROBES_HINT: &str = "The liveness probe has an initial delay that covers the start-up time. \
+    Without a delay or a startup probe, Kubernetes would keep restarting a pod that starts slowly.";
+const CHANGES_HINT: &str = "The autoscaler has a “behavior” section with the default policy: \
+    each step may double the pods or add four. Without that section, a step may double them or reach four in total.";
 
 /// Renders the settings that are not beside the picture. Those that describe another incident are left out.
 fn settings_tab(session: &Session<HealingConfig>) -> Html {
@@ -88,8 +95,8 @@ fn settings_tab(session: &Session<HealingConfig>) -> Html {
             </div>
             <div class="column">
                 { group("silence", strings::NODE_FAILURE, &["grace", "tolerate"], None) }
-                { group("probes", strings::PROBES, &["ready", "asks"], Some(strings::PROBES_HINT)) }
-                { group("changes", strings::CHANGES, &["missing", "scale"], Some(strings::CHANGES_HINT)) }
+                { group("probes", strings::PROBES, &["ready", "asks"], Some(PROBES_HINT)) }
+                { group("changes", strings::CHANGES, &["missing", "scale"], Some(CHANGES_HINT)) }
             </div>
         </div>
     }

@@ -35,7 +35,23 @@ pub fn measures() -> Table<MembershipConfig, MembershipRun> {
 /// Evaluates a bound on a quantity, given as a number and as text. Without a number, the bound is not met.
 fn limit(measure: Measure, bound: &Bound<u64>, (actual, text): (Option<u64>, String)) -> Condition {
     let is_met = actual.is_some_and(|actual| bound.admits(actual));
-    Condition::new(ConditionText::this_run(strings::goal(measure, bound), text), is_met)
+    Condition::new(ConditionText::this_run(goal_text(measure, bound), text), is_met)
+}
+
+/// Words a goal's upper or lower limit.
+fn goal_text(measure: Measure, bound: &Bound<u64>) -> String {
+    let relation = bound.relation();
+    let limit = bound.value;
+    match (measure, bound.is_max, limit) {
+        (Measure::FalsePositives, true, 0) => "No running server is declared dead".to_owned(),
+        (Measure::FalsePositives, false, 1) => "A running server is declared dead".to_owned(),
+        (Measure::FalsePositives, ..) => format!("Running servers declared dead: {relation} {limit}"),
+        (Measure::Crashes, true, 0) => "No server crashes".to_owned(),
+        (Measure::Crashes, false, 1) => "A server crashes".to_owned(),
+        (Measure::Crashes, ..) => format!("Crashes: {relation} {limit}"),
+        (Measure::DetectionMs, ..) => format!("All servers learn of each crash in {relation} {limit}\u{a0}ms"),
+        (Measure::DelayMs, ..) => format!("Messages are delayed for {relation} {limit}\u{a0}ms"),
+    }
 }
 
 fn count(n: usize) -> (Option<u64>, String) {

@@ -207,33 +207,33 @@ impl Config for MembershipConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         state_row("live", &LiveValue),
-        row("servers", strings::SERVERS, &SliderSetting { lens: lens!(servers), min: 3, max: |_| REPLICAS_MAX }),
-        row(
-            "way",
-            strings::DETECTOR_KIND,
-            &ChoiceSetting { lens: lens!(detector), choices: DETECTORS, name: strings::detector },
-        )
-        .advanced_choices(&["phi"]),
-        row("helpers", strings::HELPERS, &SliderSetting { lens: lens!(helpers), min: 0, max: |_| 5 }),
+        row("servers", "Servers", &SliderSetting { lens: lens!(servers), min: 3, max: |_| REPLICAS_MAX }),
+        row("way", "Protocol", &ChoiceSetting { lens: lens!(detector), choices: DETECTORS, name: detector_label })
+            .advanced_choices(&["phi"]),
+        row("helpers", "Indirect probes (helpers)", &SliderSetting { lens: lens!(helpers), min: 0, max: |_| 5 }),
         row(
             "patience",
-            strings::SUSPICION_MULTIPLIER,
+            "Suspicion timeout (× interval)",
             &SliderSetting { lens: lens!(suspicion_multiplier), min: 0, max: |_| 10 },
         ),
         row(
             "every",
-            strings::EVERY,
+            "Heartbeat or probe interval",
             &DurationSetting { lens: lens!(interval), min: Tick::from_millis(100), max: Tick::from_secs(10) },
         ),
         row(
             "answer",
-            strings::ACK_TIMEOUT,
+            "Probe timeout, before the helpers try",
             &DurationSetting { lens: lens!(ack_timeout), min: Tick::from_millis(10), max: Tick::from_secs(10) },
         ),
-        row("fanout", strings::FANOUT, &SliderSetting { lens: lens!(fanout), min: 1, max: |_| 5 }),
+        row(
+            "fanout",
+            "Gossip fan-out: servers told in each round",
+            &SliderSetting { lens: lens!(fanout), min: 1, max: |_| 5 },
+        ),
         row(
             "gossip",
-            strings::GOSSIP_INTERVAL,
+            "Time between rounds of gossip",
             &DurationSetting { lens: lens!(gossip_interval), min: Tick::from_millis(100), max: Tick::from_secs(2) },
         ),
         row(
@@ -241,15 +241,15 @@ impl Config for MembershipConfig {
             strings::HEARTBEAT_TIMEOUT,
             &DurationSetting { lens: lens!(heartbeat_timeout), min: Tick::from_millis(100), max: Tick::MINUTE },
         ),
-        row("phi", strings::PHI, &SliderSetting { lens: lens!(phi), min: 1, max: |_| 16 }),
+        row("phi", "Threshold (φ)", &SliderSetting { lens: lens!(phi), min: 1, max: |_| 16 }),
         row(
             "assume",
-            strings::INTERVALS,
-            &ChoiceSetting { lens: lens!(intervals), choices: INTERVALS, name: strings::intervals },
+            "Times between heartbeats are assumed to be",
+            &ChoiceSetting { lens: lens!(intervals), choices: INTERVALS, name: intervals_label },
         ),
         row(
             "lat",
-            strings::LATENCY,
+            "Latency",
             &TextSetting {
                 lens: lens!(latency),
                 parse: parse_latency,
@@ -257,11 +257,11 @@ impl Config for MembershipConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        .hint("10ms, 5ms..40ms (uniform), exp 10ms (exponential)"),
+        row("loss", "Message loss (%)", &PercentSetting { lens: lens!(loss) }).advanced("network"),
         row(
             "crowd",
-            strings::LARGE_CLUSTER_SIZE,
+            "Servers in the larger cluster",
             &IntegerSetting {
                 lens: lens!(large_cluster_size),
                 min: 3,
@@ -273,14 +273,29 @@ impl Config for MembershipConfig {
         scenario::steps(),
         scenario::at(),
         live_params::changes_setting(),
-        row(
-            "watch",
-            strings::WATCHER,
-            &ChoiceSetting { lens: lens!(watcher), choices: WATCHERS, name: strings::watcher },
-        ),
+        row("watch", strings::WATCHER, &ChoiceSetting { lens: lens!(watcher), choices: WATCHERS, name: watcher_label }),
     ];
 
     fingerprint_field!(scenario.trace);
+}
+
+fn detector_label(detector: DetectorKind) -> &'static str {
+    match detector {
+        DetectorKind::Swim => "SWIM: probes and gossip",
+        DetectorKind::Timeout => "Heartbeats with a fixed timeout",
+        DetectorKind::Accrual => "Heartbeats with φ accrual",
+    }
+}
+
+fn intervals_label(intervals: Intervals) -> &'static str {
+    match intervals {
+        Intervals::Normal => "near their mean (normal)",
+        Intervals::Exponential => "anything (exponential)",
+    }
+}
+
+fn watcher_label(watcher: Watcher) -> &'static str {
+    strings::EXAMPLES[usize::from(watcher == Watcher::All)].1
 }
 
 #[cfg(test)]

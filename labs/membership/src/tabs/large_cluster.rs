@@ -5,7 +5,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_model::job::run;
 use faultline_model::protocols::membership::large_cluster::{CrashTrials, DetectionTimes};
 use faultline_model::statistics::confidence::Mean;
-use faultline_platform::jobs::{self, use_job_if};
+use faultline_platform::jobs::{self, ProgressStrings, use_job_if};
 use faultline_ui::widgets::{hint, panel, paragraph, status};
 use yew::prelude::*;
 
@@ -44,6 +44,16 @@ pub fn sample_means(config: &MembershipConfig) -> Option<Means> {
     means(&run(crash_trials(config)?))
 }
 
+const WHY_GOSSIP: &str = "If each of n servers watches all the others, they send n × (n − 1) heartbeats per interval. \
+    With a gossip protocol such as SWIM, each server probes only one other, and asks a few helpers to check before it \
+    suspects that server.";
+const JOB_STRINGS: ProgressStrings = ProgressStrings {
+    running: "Running …",
+    stopped: "Stopped: not all runs are done.",
+    stop: "Stop",
+    resume: "Resume",
+};
+
 /// Panel that shows the detection time and the false-positive rate in a large cluster.
 #[component]
 pub fn LargeCluster(LargeClusterProps { session, is_open }: &LargeClusterProps) -> Html {
@@ -55,18 +65,18 @@ pub fn LargeCluster(LargeClusterProps { session, is_open }: &LargeClusterProps) 
     let result = runs.and_then(|runs| means(runs));
     let sentence = match (config.detector, result) {
         (DetectorKind::Swim, Some(means)) => strings::large_cluster(config.large_cluster_size, &means),
-        (DetectorKind::Swim, None) => strings::SIMULATING.to_owned(),
-        _ => strings::ONLY_SWIM.to_owned(),
+        (DetectorKind::Swim, None) => "Simulating crashes …".to_owned(),
+        _ => "This estimate is for SWIM. Choose gossip beside the picture, in Play.".to_owned(),
     };
 
     panel(
         "crowd",
         strings::LARGE_CLUSTER,
         vec![
-            paragraph(strings::WHY_GOSSIP),
+            paragraph(WHY_GOSSIP),
             fields(session, "", &["crowd"]),
             status(sentence),
-            jobs::progress_bar(&job.progress, &strings::JOB_STRINGS),
+            jobs::progress_bar(&job.progress, &JOB_STRINGS),
             hint(strings::closed_forms(config)),
         ],
     )

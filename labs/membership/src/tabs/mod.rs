@@ -22,7 +22,7 @@ use faultline_platform::format::seconds;
 use faultline_ui::widgets::{client_only, dynamic_text, hint, panel, placeholder};
 use faultline_viz::fault_menu::{MenuOptions, Selection};
 use faultline_viz::fault_state::ClusterState;
-use faultline_viz::verdicts::guarantees_panel;
+use faultline_viz::verdicts::{VerdictLine, VerdictStatus, guarantees_panel};
 use yew::prelude::*;
 
 use self::large_cluster::LargeCluster;
@@ -43,7 +43,38 @@ struct MembershipTabProps {
 /// Renders the verdicts on completeness and accuracy.
 fn guarantees(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     let views = run.record.views.clone();
-    page.memo(move |page| guarantees_panel(&strings::verdicts(&views), &page.playhead))
+    page.memo(move |page| guarantees_panel(&verdicts(&views), &page.playhead))
+}
+
+/// Returns verdicts on the two properties of a failure detector: completeness and accuracy.
+fn verdicts(views: &MembershipViews) -> Vec<VerdictLine> {
+    vec![completeness_verdict(views), accuracy_verdict(views)]
+}
+
+fn completeness_verdict(views: &MembershipViews) -> VerdictLine {
+    let (status, sentence) = match views.is_complete() {
+        None => (VerdictStatus::NotTested, "No server has crashed for good."),
+        Some(true) => (VerdictStatus::Holds, "Every running server detected every crash."),
+        Some(false) => (VerdictStatus::Violated, "Not all servers knew of each crash when the run ended."),
+    };
+    let name = "Completeness: every crash is detected".to_owned();
+    VerdictLine { name, status, sentence: sentence.to_owned(), show_at: None }
+}
+
+fn accuracy_verdict(views: &MembershipViews) -> VerdictLine {
+    let name = "Accuracy: no false positives".to_owned();
+    let Some((first, others)) = views.false_positives.split_first() else {
+        let sentence = "No running server was declared dead.".to_owned();
+        return VerdictLine { name, status: VerdictStatus::Holds, sentence, show_at: None };
+    };
+
+    let by = strings::node_name(first.by.into());
+    let about = strings::node_name(first.about.into());
+    let mut sentence = format!("{about} was running when {by} declared it dead.");
+    if !others.is_empty() {
+        sentence += &format!(" False positives about other servers: {}.", others.len());
+    }
+    VerdictLine { name, status: VerdictStatus::Violated, sentence, show_at: Some(first.at) }
 }
 
 thread_local! {
@@ -87,7 +118,7 @@ fn views_tab(MembershipTabProps { page, run }: &MembershipTabProps) -> Html {
     } else {
         placeholder()
     };
-    panel("views", strings::VIEWS, vec![detection_times(&run.record.views, at), views])
+    panel("views", "Who believes what", vec![detection_times(&run.record.views, at), views])
 }
 
 /// Renders the times from the latest crash until it was first suspected, first declared and known to all.
@@ -98,9 +129,9 @@ fn detection_times(views: &MembershipViews, at: Tick) -> Html {
         stage(crash).filter(|when| *when <= at).map(|when| when - crash.at)
     };
     let stages = [
-        (strings::FIRST_SUSPECTED, after(|crash| crash.suspected)),
-        (strings::FIRST_DECLARED, after(|crash| crash.declared)),
-        (strings::ALL_KNOW, after(|crash| crash.known)),
+        ("first suspected", after(|crash| crash.suspected)),
+        ("first declared dead", after(|crash| crash.declared)),
+        ("known to all", after(|crash| crash.known)),
     ];
     let stage = |(name, after): (&'static str, Option<Tick>)| {
         let label = after.map_or_else(|| strings::NOT_YET.to_owned(), |after| seconds(after, 1));
@@ -108,10 +139,18 @@ fn detection_times(views: &MembershipViews, at: Tick) -> Html {
     };
     html! {
         <section class="stages" aria-label={strings::STAGES}>
-            <p>{ dynamic_text(strings::since(last)) }</p>
+            <p>{ dynamic_text(since_text(last)) }</p>
             if !views.crashes.is_empty() { <dl>{ for stages.into_iter().map(stage) }</dl> }
         </section>
     }
+}
+
+/// Names the crash from which the detection times are measured.
+fn since_text(last: Option<&CrashDetection>) -> String {
+    last.map_or_else(
+        || "No server has crashed.".to_owned(),
+        |crash| format!("After {} crashed:", strings::node_name(crash.replica.into())),
+    )
 }
 
 /// Renders the less common settings.
@@ -125,9 +164,19 @@ fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
     };
     html! {
         <div class="panels">
-            { panel("detector", strings::DETECTOR, vec![ fields(session, "", keys), hint(strings::messages(config))]) }
+            { panel("detector", strings::DETECTOR, vec![ fields(session, "", keys), hint(messages_text(config))]) }
             { panel("network", strings::NETWORK, vec![fields(session, "", &["lat"])]) }
         </div>
+    }
+}
+
+/// Describes the message load per interval in the absence of faults.
+fn messages_text(config: &MembershipConfig) -> String {
+    let n = u64::from(config.servers);
+    match config.detector {
+        _ if config.has_monitor() => "Each server sends the monitor one heartbeat in each interval.".to_owned(),
+        DetectorKind::Swim => format!("{n} servers send {n} probes in each interval: one each."),
+        _ => format!("{n} servers send {} heartbeats in each interval: {} each.", n * (n - 1), n - 1),
     }
 }
 
@@ -150,8 +199,11 @@ fn hold_button(page: &SimPage<MembershipConfig>, system: &System, replica: u8) -
     let me = Endpoint::Replica(replica);
     let is_held = ClusterState::from_index(&system.index, page.playhead.at).is_held(others[0], me);
     let links = HoldTarget::Links(Links::Between(vec![vec![me], others]));
-    let (name, action) =
-        if is_held { (strings::RELEASE, Action::Release(Some(links))) } else { (strings::HOLD, Action::Hold(links)) };
+    let (name, action) = if is_held {
+        ("Deliver its messages", Action::Release(Some(links)))
+    } else {
+        ("Delay its messages", Action::Hold(links))
+    };
     let session = page.session.clone();
     let playhead = page.playhead.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

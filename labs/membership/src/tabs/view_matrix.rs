@@ -51,9 +51,9 @@ impl Snapshot {
         let me = Endpoint::Replica(server as u8);
         let mut others = (0..self.n).filter(|other| *other != server);
         if others.all(|other| self.state.is_held(Endpoint::Replica(other as u8), me)) {
-            strings::STUCK
+            "paused"
         } else if self.state.replicas[server].slow > Tick::ZERO {
-            strings::SLOW
+            "slow"
         } else {
             ""
         }
@@ -123,7 +123,7 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
     let column_names = (0..n).map(|it| axis_label(snapshot, it, [LEFT + middle(it), TOP - 9], size));
 
     html! {
-        <svg class="people-picture beliefs-picture square" role="img" aria-label={strings::describe(snapshot)}
+        <svg class="people-picture beliefs-picture square" role="img" aria-label={describe(snapshot)}
             viewBox={format!("0 0 {} {}", LEFT + WIDTH + 4, TOP + side + LEGEND)}>
             <rect class="border" x={LEFT.to_string()} y={TOP.to_string()} width={side.to_string()}
                 height={side.to_string()} />
@@ -134,9 +134,42 @@ pub fn render_matrix(snapshot: &Snapshot) -> Html {
             <path class="crosses" d={paths.crosses} />
             { for row_names }
             { for column_names }
-            { text("heading", [LEFT, TOP - 32], 14, strings::EACH_ROW) }
+            { text("heading", [LEFT, TOP - 32], 14, "Each row is what one server believes") }
             { legend(TOP + side + 22) }
         </svg>
+    }
+}
+
+/// Describes the visualisation for screen readers.
+fn describe(snapshot: &Snapshot) -> String {
+    let is_healthy = |at: &usize| {
+        snapshot.is_up(*at)
+            && snapshot.fault_label(*at).is_empty()
+            && snapshot.views_of(*at).all(|it| it == State::Alive)
+    };
+    let others: Vec<String> =
+        (0..snapshot.n).filter(|at| !is_healthy(at)).map(|at| describe_node(snapshot, at)).collect();
+    match others.len() {
+        0 => format!("{} servers consider each other alive.", snapshot.n),
+        n if n == snapshot.n => others.join(". ") + ".",
+        _ => others.join(". ") + ". The rest are up, and nobody suspects them.",
+    }
+}
+
+/// Describes a node and how the others see it: `D is down. Suspected by 3 of the others, declared dead by 2`.
+fn describe_node(snapshot: &Snapshot, at: usize) -> String {
+    let name = strings::node_name(at);
+    let state = match (snapshot.is_up(at), snapshot.fault_label(at)) {
+        (false, _) => "is down".to_owned(),
+        (true, "") => "is up".to_owned(),
+        (true, fault) => format!("is {fault}"),
+    };
+    let count = |state| snapshot.views_of(at).filter(|view| *view == state).count();
+    match (count(State::Suspected), count(State::Dead)) {
+        (0, 0) => format!("{name} {state}. Nobody suspects it"),
+        (suspects, 0) => format!("{name} {state}. Suspected by {suspects} of the others"),
+        (0, dead) => format!("{name} {state}. Declared dead by {dead} of the others"),
+        (suspects, dead) => format!("{name} {state}. Suspected by {suspects} of the others, declared dead by {dead}"),
     }
 }
 
@@ -154,13 +187,13 @@ fn legend(y: i32) -> Html {
     html! {
         <g class="legend">
             <path class="alive" d={format!("M{} {}h.1", x + 6, y - 5)} />
-            { name(x + 16, strings::ALIVE) }
+            { name(x + 16, "alive") }
             <path class="right" d={format!("M{} {top}v12h12z{}", x + 62, box_at(x + 160))} />
-            { name(x + 79, strings::SUSPECTED) }
-            { name(x + 177, strings::DEAD) }
+            { name(x + 79, "suspected") }
+            { name(x + 177, "dead") }
             <path class="wrong" d={box_at(x + 222)} />
             <path class="crosses" d={format!("M{} {}l6 -6", x + 225, y - 2)} />
-            { name(x + 239, strings::WRONG) }
+            { name(x + 239, "false positive") }
         </g>
     }
 }

@@ -18,27 +18,29 @@ pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
     let mut table = Table::<MultiConfig, MultiLeaderRun>::default();
 
     table.bound("conflicts_*", "1", whole, |_, run, bound| {
-        at_least_one(&bound, strings::GOAL_CONFLICTS, strings::GOAL_ANY_CONFLICT, run.stats.conflicts.len())
+        at_least_one(&bound, "Conflicts", "Two writes conflict", run.stats.conflicts.len())
     });
     table.bound("lost_*", "1", whole, |_, run, bound| lost_writes(&bound, run.losses.len()));
     table.bound("newer_lost_*", "1", whole, |_, run, bound| {
         let n = run.lost_writes().iter().filter(|it| it.loser.at > it.winner.at).count();
-        at_least_one(&bound, strings::GOAL_NEWER_LOST, strings::GOAL_ANY_NEWER_LOST, n)
+        at_least_one(&bound, "Writes lost to an older write", "An older write wins against a newer one", n)
     });
     table.bound("values_*", "1", whole, |config, run, bound| remaining_values(&bound, n_values(config, &run.stats)));
     table.choice("converged", "yes", labels::CONVERGENCE, |_, run, wanted| {
-        labels::goal_converged(strings::GOAL_CONVERGED, wanted, &run.stats)
+        labels::goal_converged("The replicas have converged at the end", wanted, &run.stats)
     });
 
     table.count("between_ms_*", "100", strings::WAN_LATENCY, |config, _| (config.wan_latency.0 / 1_000) as usize);
     table.count("overtook_*", "1", strings::OUT_OF_ORDER, |_, run| run.propagation.n_out_of_order);
-    table.count("refused_*", "0", strings::GOAL_REFUSED, |_, run| run.stats.n_refused());
-    table.count("steps_*", "5", strings::GOAL_STEPS, |config, _| config.scenario.steps.len());
-    table.count("write_ms_*", "5", strings::GOAL_WRITE_MS, |_, run| slowest_write_ms(&run.stats));
-    table.count("writes_*", "4", strings::GOAL_WRITES, |_, run| {
+    table.count("refused_*", "0", "Failed requests", |_, run| run.stats.n_refused());
+    table.count("steps_*", "5", "Steps", |config, _| config.scenario.steps.len());
+    table.count("write_ms_*", "5", "Slowest write, in milliseconds", |_, run| slowest_write_ms(&run.stats));
+    table.count("writes_*", "4", "Writes", |_, run| {
         run.stats.operations().iter().filter(|it| it.command.is_write()).count()
     });
-    table.count("writers_*", "2", strings::GOAL_WRITERS, |config, run| n_writers(config, &run.stats));
+    table.count("writers_*", "2", "Data centres whose clients write the same key", |config, run| {
+        n_writers(config, &run.stats)
+    });
 
     goal::add_breaks(&mut table, "no acknowledged write is lost", &[], |run| Some(&run.stats.experiment));
     goal::add_fixed_settings(&mut table, "conflicts=lww");
@@ -47,16 +49,19 @@ pub fn measures() -> Table<MultiConfig, MultiLeaderRun> {
 
 fn lost_writes(bound: &Bound<u64>, n: usize) -> Condition {
     if bound.is_max && bound.text == "0" {
-        return Condition::new(ConditionText::this_run(strings::GOAL_NONE_LOST.into(), format!("{n} lost")), n == 0);
+        return Condition::new(ConditionText::this_run("No write is discarded".into(), format!("{n} lost")), n == 0);
     }
-    at_least_one(bound, strings::LOST, strings::GOAL_ANY_LOST, n)
+    at_least_one(bound, strings::LOST, "Last write wins discards a write", n)
 }
 
 fn remaining_values(bound: &Bound<u64>, n: usize) -> Condition {
     if bound.is_max && bound.text == "1" {
-        return Condition::new(ConditionText::this_run(strings::GOAL_ONE_VALUE.into(), pluralise(n, "value")), n <= 1);
+        return Condition::new(
+            ConditionText::this_run("One value remains, with no siblings".into(), pluralise(n, "value")),
+            n <= 1,
+        );
     }
-    bound.on_count(strings::GOAL_VALUES, n)
+    bound.on_count("Values that a key ends up with", n)
 }
 
 /// Evaluates a bound on a count. `any` is the sentence for a minimum of one.

@@ -280,17 +280,21 @@ impl Config for MultiConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         live_params::live_setting(),
-        row("story", strings::WORKLOAD, &ChoiceSetting { lens: WORKLOAD, choices: WORKLOADS, name: strings::workload }),
-        row("sites", strings::SITES, &SliderSetting { lens: lens!(sites), min: SITES.0, max: |_| SITES.1 }),
-        row("followers", strings::FOLLOWERS, &SliderSetting { lens: lens!(followers), min: 0, max: |_| FOLLOWERS_MAX }),
+        row("story", "Example", &ChoiceSetting { lens: WORKLOAD, choices: WORKLOADS, name: workload_label }),
+        row("sites", "Data centres", &SliderSetting { lens: lens!(sites), min: SITES.0, max: |_| SITES.1 }),
+        row(
+            "followers",
+            "Followers in each data centre",
+            &SliderSetting { lens: lens!(followers), min: 0, max: |_| FOLLOWERS_MAX },
+        ),
         row(
             "topology",
-            strings::TOPOLOGY,
+            "Topology",
             &ChoiceSetting { lens: lens!(topology), choices: TOPOLOGIES, name: strings::topology },
         ),
         row(
             "conflicts",
-            strings::CONFLICTS,
+            "Conflict resolution",
             &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts },
         ),
         row(
@@ -305,12 +309,12 @@ impl Config for MultiConfig {
         ),
         row(
             "ask",
-            strings::ROUTING,
-            &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: strings::routing },
+            "Clients send requests to",
+            &ChoiceSetting { lens: lens!(routing), choices: ROUTINGS, name: routing_label },
         ),
         row(
             "lat",
-            strings::LATENCY,
+            "Latency inside a data centre",
             &TextSetting {
                 lens: lens!(latency),
                 parse: parse_latency,
@@ -318,12 +322,12 @@ impl Config for MultiConfig {
                 control: DURATION_FIELD,
             },
         )
-        .hint(strings::LATENCY_HINT),
-        row("loss", strings::LOSS, &PercentSetting { lens: lens!(loss) }).advanced("network"),
-        row("dup", strings::DUPLICATION, &PercentSetting { lens: lens!(duplication) }).advanced("network"),
+        .hint("1ms, 2ms..8ms, exp 5ms. A message to another data centre also takes the delay set above."),
+        row("loss", "Lost messages, in percent", &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        row("dup", "Duplicated messages, in percent", &PercentSetting { lens: lens!(duplication) }).advanced("network"),
         row(
             "a",
-            strings::VERSION_A,
+            "Version A to compare",
             &TextSetting {
                 lens: lens!(compared.0),
                 parse: parse_counts,
@@ -333,7 +337,7 @@ impl Config for MultiConfig {
         ),
         row(
             "b",
-            strings::VERSION_B,
+            "Version B to compare",
             &TextSetting {
                 lens: lens!(compared.1),
                 parse: parse_counts,
@@ -346,7 +350,7 @@ impl Config for MultiConfig {
         scenario::at(),
         row(
             "gap",
-            strings::GAP,
+            "Time between writes",
             &TextSetting {
                 lens: lens!(gap),
                 parse: |text| parse_duration_in(text, Tick::ZERO, GAP_MAX),
@@ -358,6 +362,24 @@ impl Config for MultiConfig {
     ];
 
     fingerprint_field!(scenario.trace);
+}
+
+/// Returns the label of a workload.
+fn workload_label(workload: Workload) -> &'static str {
+    match workload {
+        Workload::Register => "a value",
+        Workload::Cart => "a shopping cart",
+        Workload::Likes => "likes",
+        Workload::Text => "a title",
+    }
+}
+
+/// Returns the label of a request-routing policy.
+fn routing_label(routing: Routing) -> &'static str {
+    match routing {
+        Routing::Rotate => "each leader in turn",
+        _ => "the local leader, if it is up",
+    }
 }
 
 fn parse_wan_latency(text: &str) -> Result<Tick, String> {

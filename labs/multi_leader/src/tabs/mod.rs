@@ -85,9 +85,12 @@ fn comparison(config: &MultiConfig) -> Offer {
     versions::offer(&a.0[..n_entries], &b.0[..n_entries])
 }
 
+const COMPARING_RULE: &str = "Compare two vectors entry by entry. If only one is ahead anywhere, it replaces the \
+    other. If each is ahead somewhere, they are concurrent: a conflict.";
+
 fn comparing(config: &MultiConfig) -> Html {
     let link = solve_link(&comparison(config).sheet, "Compare two vectors in Solve");
-    panel("comparing", strings::COMPARING, vec![paragraph(strings::COMPARING_RULE), link])
+    panel("comparing", strings::COMPARING, vec![paragraph(COMPARING_RULE), link])
 }
 
 fn working(config: &MultiConfig) -> Html {
@@ -112,23 +115,31 @@ pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
 
 /// Returns the client operations that the user can trigger for a workload.
 fn client_operations(workload: Workload) -> Vec<ClientOpButton> {
-    let (read_label, key) = strings::read(workload);
+    let (read_label, key) = read_labels(workload);
     let button = |label, action| ClientOpButton { label, key: parse_builtin(key), action };
     let add = |item| Some(Command::Add(parse_builtin(item)));
     let rename = |title| Some(Command::Write(Value::Word(parse_builtin(title))));
 
     let mut buttons = match workload {
-        Workload::Register => vec![button(strings::WRITE, None)],
-        Workload::Cart => vec![
-            button(strings::ADD_BREAD, add("bread")),
-            button(strings::ADD_MILK, add("milk")),
-            button(strings::ADD_EGGS, add("eggs")),
-        ],
-        Workload::Likes => vec![button(strings::LIKE, Some(Command::Increment(1)))],
+        Workload::Register => vec![button("Write x", None)],
+        Workload::Cart => {
+            vec![button("Add bread", add("bread")), button("Add milk", add("milk")), button("Add eggs", add("eggs"))]
+        }
+        Workload::Likes => vec![button("Like", Some(Command::Increment(1)))],
         Workload::Text => {
-            vec![button(strings::CALL_NOON, rename("noon")), button(strings::CALL_NIGHT, rename("night"))]
+            vec![button("Call it “noon”", rename("noon")), button("Call it “night”", rename("night"))]
         }
     };
     buttons.push(button(read_label, Some(Command::Read)));
     buttons
+}
+
+/// Returns the label of a workload's read button, and the key that it reads.
+fn read_labels(kind: Workload) -> (&'static str, &'static str) {
+    match kind {
+        Workload::Register => ("Read x", "x"),
+        Workload::Cart => ("Read the cart", "cart"),
+        Workload::Likes => ("Read the likes", "likes"),
+        Workload::Text => ("Read the title", "title"),
+    }
 }

@@ -5,6 +5,8 @@ use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::strings as labels;
 use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
+use faultline_model::sim::scenario::ms;
+use faultline_model::units::tick::Tick;
 use faultline_ui::table::{Row, head, row, table, text};
 use faultline_ui::widgets::{hint, panel, paragraph};
 use faultline_viz::names::Names;
@@ -14,6 +16,9 @@ use crate::run::{MultiLeaderRun, PropagationStats, closed_form_latency, write_la
 use crate::settings::{MultiConfig, TOPOLOGIES};
 use crate::{run, strings};
 
+const CONFLICTS_HINT: &str = "A version vector counts, for each leader, the writes that a value builds on. \
+    Two versions are concurrent if each has a write that the other lacks.";
+
 /// Renders the conflicting writes with their version vectors, and the writes that were lost.
 pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
     let names = Names(config.server_names());
@@ -22,7 +27,7 @@ pub fn conflicts(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
         children.push(html! { <h3>{ strings::LOST }</h3> });
         children.push(lost_write_list(run, names));
     }
-    children.push(hint(strings::CONFLICTS_HINT));
+    children.push(hint(CONFLICTS_HINT));
     panel("conflicts-of-leaders", strings::CONFLICTS_PANEL, children)
 }
 
@@ -43,7 +48,7 @@ fn conflict_list(run: &MultiLeaderRun, names: Names) -> Html {
 fn lost_write_list(run: &MultiLeaderRun, names: Names) -> Html {
     let lost_writes = run.lost_writes();
     if lost_writes.is_empty() {
-        return paragraph(strings::NOTHING_LOST);
+        return paragraph("None.");
     }
 
     let items = lost_writes.iter().enumerate().map(|(index, lost)| {
@@ -52,6 +57,10 @@ fn lost_write_list(run: &MultiLeaderRun, names: Names) -> Html {
     });
     html! { <ul>{ for items }</ul> }
 }
+
+const REMOTE_LEADER_HINT: &str = "The same requests run twice: with a leader in each data centre, and with one leader \
+    in the first. With one leader, the other data centres forward their writes to it. \
+    The formula holds if nothing fails.";
 
 /// Renders write latency with a leader in each data centre and with a single leader in the first.
 pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> Html {
@@ -63,20 +72,25 @@ pub fn single_leader_comparison(config: &MultiConfig, run: &MultiLeaderRun) -> H
         row(name, vec![metric(multi).to_string(), metric(single).to_string()])
     };
     rows.push(count(strings::NO_ANSWER, ClientStats::n_refused));
-    rows.push(count(strings::LOST_WRITES, |stats| stats.n_violations(Property::NoAckedWriteLost)));
-    rows.push(count(strings::N_CONFLICTS, |stats| stats.conflicts.len()));
+    rows.push(count("Acknowledged writes lost", |stats| stats.n_violations(Property::NoAckedWriteLost)));
+    rows.push(count("Conflicts", |stats| stats.conflicts.len()));
 
-    let table = table(strings::REMOTE_LEADER, &head(&strings::REMOTE_LEADER_COLUMNS), rows);
-    panel("far", strings::REMOTE_LEADER, vec![table, hint(strings::REMOTE_LEADER_HINT)])
+    let table = table(strings::REMOTE_LEADER, &head(&["Write from", "Multi-leader", "Single-leader"]), rows);
+    panel("far", strings::REMOTE_LEADER, vec![table, hint(REMOTE_LEADER_HINT)])
 }
 
 fn latency_row(config: &MultiConfig, site: u8, multi: &ClientStats, single: &ClientStats) -> Row {
     let (multi_formula, single_formula) = closed_form_latency(config, site).unzip();
     let cells = [(multi, multi_formula), (single, single_formula)].map(|(stats, formula)| {
         let measured = strings::latencies(write_latencies(stats, config, site));
-        html! { <>{ measured }<small>{ formula.map(strings::closed_form).unwrap_or_default() }</small></> }
+        html! { <>{ measured }<small>{ formula.map(closed_form).unwrap_or_default() }</small></> }
     });
     Row { class: "", name: text(strings::city(site).to_owned()), cells: cells.into() }
+}
+
+/// Formats a closed-form latency.
+fn closed_form(time: Tick) -> String {
+    format!("formula: {} ms", ms(time))
 }
 
 /// Renders a small diagram of a topology, with arrows for the ring.
@@ -97,6 +111,9 @@ fn topology_icon(topology: Topology, sites: u8) -> Html {
     }
 }
 
+const TOPOLOGIES_HINT: &str = "The same requests run with each topology. An update overtakes if it builds on a write \
+    of another leader and arrives before it.";
+
 /// Renders how the same updates propagate under each topology.
 pub fn topologies(config: &MultiConfig) -> Html {
     let line = |((_, topology), propagation): (&(&str, Topology), &PropagationStats)| Row {
@@ -104,13 +121,21 @@ pub fn topologies(config: &MultiConfig) -> Html {
         name: html! {
             <span class="way">{ topology_icon(*topology, config.sites) }{ strings::topology(*topology) }</span>
         },
-        cells: strings::propagation_cells(propagation).into_iter().map(text).collect(),
+        cells: propagation_cells(propagation).into_iter().map(text).collect(),
     };
     let rows = TOPOLOGIES.iter().zip(&run::topologies(config)).map(line).collect();
-    let mut children = vec![table(strings::TOPOLOGIES, &head(&strings::TOPOLOGY_COLUMNS), rows)];
+    let mut children =
+        vec![table(strings::TOPOLOGIES, &head(&["Topology", "Updates", "Forwarded", "Overtook", "Converged"]), rows)];
     if config.sites == 2 {
-        children.push(paragraph(strings::TWO_LEADERS_NOTE));
+        children.push(paragraph("With two leaders there is only one link, so all three topologies are the same."));
     }
-    children.push(hint(strings::TOPOLOGIES_HINT));
+    children.push(hint(TOPOLOGIES_HINT));
     panel("topologies", strings::TOPOLOGIES, children)
+}
+
+/// Formats propagation statistics as table cells.
+fn propagation_cells(stats: &PropagationStats) -> Vec<String> {
+    let PropagationStats { n_sent, n_forwarded, n_out_of_order, is_converged } = stats;
+    let converged = if *is_converged { "yes" } else { "no" };
+    vec![n_sent.to_string(), n_forwarded.to_string(), n_out_of_order.to_string(), converged.to_owned()]
 }

@@ -34,6 +34,10 @@ pub fn main_controls(session: &MultiLeaderSession) -> Controls {
     controls
 }
 
+const FINITE_ONLY: &str = "The live run always has two leaders and one number. A scenario can have carts, counters, \
+    followers and more data centres.";
+const AS_SCENARIO: &str = "Open the shopping cart";
+
 /// Renders the settings for the workload, followers and request routing.
 pub fn more(session: &MultiLeaderSession) -> Html {
     let parts = match session.config.scenario().live.until {
@@ -43,7 +47,7 @@ pub fn more(session: &MultiLeaderSession) -> Html {
                 let cart: MultiConfig = scene::parse(&exercises(MultiConfig::LAB).play.scene.query);
                 session.play_in_view(MultiConfig { conflicts: session.config.conflicts, ..cart });
             });
-            vec![hint(strings::FINITE_ONLY), html! { <p class="actions">{ button(strings::AS_SCENARIO, on_open) }</p> }]
+            vec![hint(FINITE_ONLY), html! { <p class="actions">{ button(AS_SCENARIO, on_open) }</p> }]
         }
         None => vec![fields(session, "", &["story", "followers", "ask"])],
     };

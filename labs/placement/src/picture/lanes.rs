@@ -1,11 +1,13 @@
 //! Renders the comparison of strategies as SVG: one lane per node, with key marks and load bars.
 
+use faultline_model::partitioning::placement::dataset::DataKind;
 use faultline_model::partitioning::placement::ring::node_label;
+use faultline_platform::format::{format_thousands, pluralise_large};
 use faultline_ui::viewport::Viewport;
 use yew::prelude::*;
 
 use super::view_model::{self, ColumnVm, HOT, LaneLayout, Lanes, format_tenths};
-use crate::run::{Measure, PlacementRun, StrategyOutcome};
+use crate::run::{Measure, PlacementRun, QueryKind, StrategyOutcome};
 use crate::strings;
 
 /// Line height of the fan-out labels.
@@ -25,6 +27,8 @@ pub fn headings(run: &PlacementRun, measures: &[Measure], layout: &LaneLayout) -
     }
 }
 
+const FAN_OUT_HEADING: &str = "Servers queried for";
+
 fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &LaneLayout) -> Html {
     let (first, _, step) = layout.bars;
     let column = |(at, measure): (i32, &Measure)| {
@@ -32,10 +36,21 @@ fn heading_texts(run: &PlacementRun, measures: &[Measure], layout: &LaneLayout) 
     };
     html! {
         <g class="head">
-            <text x={format_tenths(layout.map.0)} y="12">{ strings::keys_in_order(run) }</text>
+            <text x={format_tenths(layout.map.0)} y="12">{ keys_in_order(run) }</text>
             { for (0..).zip(measures).map(column) }
-            { for layout.fan_out_x.map(|x| html! { <text x={format_tenths(x)} y="12">{ strings::FAN_OUT_HEADING }</text> }) }
+            { for layout.fan_out_x.map(|x| html! { <text x={format_tenths(x)} y="12">{ FAN_OUT_HEADING }</text> }) }
         </g>
+    }
+}
+
+/// Returns the heading of the key marks.
+fn keys_in_order(run: &PlacementRun) -> String {
+    let n_displayed = run.placed.displayed.len();
+    let n = run.placed.n_keys;
+    if n_displayed == n {
+        format!("{} in order", pluralise_large(n as u64, "key"))
+    } else {
+        format!("{n_displayed} of {} keys, in order", format_thousands(n as u64))
     }
 }
 
@@ -144,7 +159,26 @@ fn fan_out_labels(run: &PlacementRun, outcome: &StrategyOutcome, x: i32) -> Html
             </g>
         }
     };
-    html! { <g class="asks">{ for (0..).zip(strings::fan_out_labels(run, outcome)).map(line) }</g> }
+    html! { <g class="asks">{ for (0..).zip(fan_out_lines(run, outcome)).map(line) }</g> }
+}
+
+/// Returns the number of nodes queried and the label, for each kind of request.
+fn fan_out_lines(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<(String, &'static str)> {
+    let line = |kind: QueryKind| (run.n_nodes_queried(outcome, kind).to_string(), request_short(run, kind));
+    QueryKind::ALL.map(line).into()
+}
+
+/// Returns the short label of a kind of request.
+fn request_short(run: &PlacementRun, kind: QueryKind) -> &'static str {
+    match (kind, run.placed.kind) {
+        (QueryKind::Point, _) => "a key",
+        (QueryKind::Next, _) => "the next 100",
+        (QueryKind::Group, Some(DataKind::Posts)) => "a user’s week",
+        (QueryKind::Group, Some(DataKind::Sensors)) => "an hour",
+        (QueryKind::Group, Some(DataKind::Users)) => "1,000 ids",
+        (QueryKind::Group, Some(DataKind::Names)) => "two letters",
+        (QueryKind::Group, None) => "one prefix",
+    }
 }
 
 #[cfg(test)]

@@ -87,11 +87,35 @@ fn charts(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<Chart> {
 
 impl Chart {
     fn sentence(&self, run: &PlacementRun, outcome: &StrategyOutcome) -> String {
-        format!(
-            "{}: {}.",
-            strings::measures(&self.measures),
-            strings::load_summary(run, outcome, self.measures[0], self.hot)
-        )
+        format!("{}: {}.", measures_text(&self.measures), load_summary(run, outcome, self.measures[0], self.hot))
+    }
+}
+
+/// Formats a list of measures: `Data, reads and writes`.
+fn measures_text(all: &[Measure]) -> String {
+    let names: Vec<String> = all.iter().map(|which| strings::measure(*which).to_lowercase()).collect();
+    let listed = match names.as_slice() {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => names.concat(),
+    };
+    let (first, rest) = listed.split_at(1);
+    first.to_uppercase() + rest
+}
+
+/// Summarises a measure's distribution: amplified on all servers, skewed towards one, or about even.
+fn load_summary(run: &PlacementRun, outcome: &StrategyOutcome, measure: Measure, hot: Option<usize>) -> String {
+    let factor = |thousandths: u32| {
+        let tenths = (thousandths + 50) / 100;
+        if tenths.is_multiple_of(10) { (tenths / 10).to_string() } else { format!("{}.{}", tenths / 10, tenths % 10) }
+    };
+    let work = run.amplification(outcome, measure);
+    let (node, most) = strings::busiest_node(run, outcome, measure);
+    match hot {
+        _ if work > 1_050 => format!("{} times the work for the servers", factor(work)),
+        Some(_) => format!("{} has {} times its fair share", node_label(node as u16), factor(most)),
+        // An upper bound is rounded up.
+        None if most > 1_100 => format!("at most {} times a fair share", factor(most.next_multiple_of(100))),
+        None => "about the same on every server".to_owned(),
     }
 }
 
@@ -121,9 +145,9 @@ impl Geometry {
 
         html! {
             <>
-                <text class="title" x="0" y="18">{ strings::measures(&chart.measures) }</text>
+                <text class="title" x="0" y="18">{ measures_text(&chart.measures) }</text>
                 <text class={if chart.hot.is_some() { "said hot" } else { "said" }} x="0" y="42">
-                    { strings::load_summary(run, outcome, chart.measures[0], chart.hot) }
+                    { load_summary(run, outcome, chart.measures[0], chart.hot) }
                 </text>
                 { for bars }
                 { for named.map(|node| self.name(node)) }

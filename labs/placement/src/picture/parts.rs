@@ -4,8 +4,6 @@ use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::shapes::{SMALL, Tone, picture_size, server_box_with_overshoot, stroke, text};
 use yew::prelude::*;
 
-use crate::strings;
-
 /// Renders the plain area on the left of a wide picture.
 pub fn side_panel(width: i32, is_narrow: bool) -> Html {
     let height = picture_size(false)[1];
@@ -32,5 +30,5 @@ pub fn ana([x, y]: [i32; 2], is_narrow: bool, bubble_width: i32, expression: Exp
     } else {
         speech_bubble([x, y - 54], [bubble_width, 40], SpeakerSide::Below, expression, 13, words)
     };
-    html! { <g>{ avatar(0, [x, y], "0.46", expression) }{ text("", [x, y + 34], SMALL, strings::ANA) }{ bubble }</g> }
+    html! { <g>{ avatar(0, [x, y], "0.46", expression) }{ text("", [x, y + 34], SMALL, "Ana") }{ bubble }</g> }
 }

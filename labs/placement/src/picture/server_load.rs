@@ -2,8 +2,11 @@
 
 use faultline_model::partitioning::placement::ring::node_label;
 use faultline_model::partitioning::placement::strategy::Strategy;
+use faultline_model::units::ids::Endpoint;
+use faultline_platform::format::pluralise_large;
 use faultline_viz::avatar::Expression;
 use faultline_viz::shapes::{self, SMALL, Tone, lines, picture_size, rect, rounded_rect, stroke, text};
+use faultline_viz::strings::display_name;
 use yew::prelude::*;
 
 use super::parts::{ana, server_outline, side_panel};
@@ -78,6 +81,9 @@ struct Bars<'a> {
     scale: u32,
 }
 
+/// Ana's speech bubble while the load is hidden.
+const ASKING_BUBBLE: [&str; 2] = ["Where will the", "requests go?"];
+
 /// Renders the servers with their loads, and an accessible description. The loads are hidden if `is_asking`.
 pub fn render_servers(
     config: &PlacementConfig,
@@ -92,7 +98,7 @@ pub fn render_servers(
     let shares = (!is_asking).then(|| run.shares(outcome, measure));
     let hot_key = if is_asking { vec![0; n] } else { celebrity_shares(config, run, outcome, measure) };
     let client = if is_asking {
-        Client::calm(Vec::new(), strings::ASKING_BUBBLE.map(str::to_owned))
+        Client::calm(Vec::new(), ASKING_BUBBLE.map(str::to_owned))
     } else {
         client(config, run, measure, &hot_key)
     };
@@ -104,7 +110,7 @@ pub fn render_servers(
     // Twice the fair share always fits, so that nearly even loads look even.
     let scale = shares.iter().flatten().copied().chain(run.fair.iter().map(|fair| 2 * fair)).max().unwrap_or(1);
     let bars = Bars { geometry, run, shares, hot_key, scale };
-    let all_servers = if bars.step() < NAME_WIDTH_MIN { strings::all_servers(n) } else { String::new() };
+    let all_servers = if bars.step() < NAME_WIDTH_MIN { all_servers_label(n) } else { String::new() };
     let below_servers = [geometry.left + geometry.width / 2, geometry.base + SERVER_HEIGHT + 18];
     let busiest_label = strings::busiest_label(run, outcome, measure);
 
@@ -122,9 +128,23 @@ pub fn render_servers(
     shapes::inert_picture(geometry.size, description, content)
 }
 
+/// Names the servers whose boxes are too narrow for a label.
+fn all_servers_label(n: usize) -> String {
+    format!("{n} servers, A to {}", node_label(n as u16 - 1))
+}
+
 fn describe_loads(run: &PlacementRun, measure: Measure, shares: &[u32]) -> String {
     let times: Vec<u32> = shares.iter().enumerate().map(|(node, share)| run.times_fair(*share, node)).collect();
-    strings::load_description(measure, &times)
+    load_description(measure, &times)
+}
+
+/// Returns the main visualisation's accessible description, from each server's load in thousandths of its fair share.
+fn load_description(which: Measure, thousandths: &[u32]) -> String {
+    let one = |(node, share): (usize, &u32)| {
+        format!("{} {}", display_name(Endpoint::Replica(node as u8)), strings::times(*share))
+    };
+    let all: Vec<String> = thousandths.iter().enumerate().map(one).collect();
+    format!("{} compared with a fair share: {}.", strings::measure(which), all.join(", "))
 }
 
 /// Returns the celebrity's part of each server's load, in thousandths of an equal share.
@@ -164,24 +184,44 @@ fn client(config: &PlacementConfig, run: &PlacementRun, measure: Measure, hot_ke
     if run.skew(outcome, measure, busiest_node) >= HOT {
         let name = node_label(busiest_node as u16);
         return match measure {
-            Measure::Data => Client::calm(Vec::new(), strings::full_bubble(&name)),
+            Measure::Data => Client::calm(Vec::new(), full_bubble(&name)),
             _ => Client { queried: Vec::new(), expression: Expression::Bad, words: strings::overloaded_bubble(&name) },
         };
     }
 
     let is_broadcast = config.strategy == Strategy::Random && n > 1 && run.amplification(outcome, measure) > 1_000;
     if is_broadcast {
-        return Client::calm((0..n).collect(), strings::broadcast_bubble(n));
+        return Client::calm((0..n).collect(), broadcast_bubble(n));
     }
 
     let salted: Vec<usize> = (0..n).filter(|node| hot_key[*node] > 0).collect();
     if config.n_hot > 0 && !salted.is_empty() {
-        return Client::calm(salted, strings::salted_read_bubble(config.salts));
+        return Client::calm(salted, salted_read_bubble(config.salts));
     }
 
     let queried = nodes_of_range_query(run, outcome);
-    let words = strings::scan_bubble(queried.len());
+    let words = scan_bubble(queried.len());
     Client::calm(queried, words)
+}
+
+/// Returns Ana's speech bubble at a server with too much data.
+fn full_bubble(server: &str) -> [String; 2] {
+    [format!("{server} will fill up"), "first".to_owned()]
+}
+
+/// Returns Ana's speech bubble for a request that must search all `n` servers.
+fn broadcast_bubble(n: usize) -> [String; 2] {
+    ["One request asks".to_owned(), format!("all {n} servers")]
+}
+
+/// Returns Ana's speech bubble for reading a name that is salted into `n` sub-keys.
+fn salted_read_bubble(n: u16) -> [String; 2] {
+    ["One read fetches".to_owned(), format!("all {n} sub-keys")]
+}
+
+/// Returns Ana's speech bubble for a range query that goes to `n_servers`.
+fn scan_bubble(n_servers: usize) -> [String; 2] {
+    ["My range query".to_owned(), format!("asks {}", pluralise_large(n_servers.max(1) as u64, "server"))]
 }
 
 fn nodes_of_range_query(run: &PlacementRun, outcome: &StrategyOutcome) -> Vec<usize> {
@@ -274,13 +314,18 @@ impl Bars<'_> {
         let has_hot_key = self.hot_key.iter().any(|share| *share > 0);
         html! {
             <g>
-                { text("start", [10, 20], 13, strings::load_heading(measure)) }
+                { text("start", [10, 20], 13, load_heading(measure)) }
                 { entry(0, stroke("dashed thin", "M0 0H16".to_owned(), Tone::Ink), strings::FAIR_SHARE) }
-                { entry(1, swatch(Tone::Bad), strings::OVERLOADED) }
-                { for has_hot_key.then(|| entry(2, swatch(Tone::Pen), strings::HOT_KEY_LEGEND)) }
+                { entry(1, swatch(Tone::Bad), "Overloaded") }
+                { for has_hot_key.then(|| entry(2, swatch(Tone::Pen), "For the hot key")) }
             </g>
         }
     }
+}
+
+/// Returns the heading of a large run's picture.
+fn load_heading(which: Measure) -> String {
+    format!("{} per server", strings::measure(which))
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ use faultline_platform::number::Quantity;
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_integer};
 
-use self::example::{Conditional, ExampleConfig};
+use self::example::{Conditional, ExampleConfig, Requests};
 use super::picture::example::strings as example_strings;
 use super::run::Measure;
 use super::strings;
@@ -234,7 +234,7 @@ impl Config for PlacementConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "example",
-            example_strings::EXAMPLE,
+            "Keys in the picture",
             &ChoiceSetting {
                 lens: Lens { get: |it: &Self| it.example.shown_keys(), set: |it, keys| it.example.show_keys(keys) },
                 choices: example::KEY_SETS,
@@ -250,24 +250,24 @@ impl Config for PlacementConfig {
                 name: example_strings::shard_by,
             }),
         ),
-        row("cuts", example_strings::BOUNDARIES, &Conditional::in_example(&example::BOUNDARIES)),
+        row("cuts", "Boundaries between the ranges", &Conditional::in_example(&example::BOUNDARIES)),
         row(
             "requests",
-            example_strings::REQUESTS,
+            "Requests",
             &Conditional::in_example(&ChoiceSetting {
                 lens: Lens { get: |it: &Self| it.example.requests, set: |it, kind| it.example.set_requests(kind) },
                 choices: example::REQUESTS,
-                name: example_strings::requests,
+                name: requests_label,
             }),
         ),
-        row("scan", example_strings::SCAN, &Conditional::of_query(&example::SCAN)),
-        row("hotkey", example_strings::HOT_KEY, &Conditional::of_hot_key(&example::HOT_KEY)),
+        row("scan", "Keys of the range query", &Conditional::of_query(&example::SCAN)),
+        row("hotkey", "The hot key", &Conditional::of_hot_key(&example::HOT_KEY)),
         row(
             "subkeys",
-            example_strings::SUB_KEYS,
+            "Salting: sub-keys of the hot key",
             &Conditional::of_hot_key(&SliderSetting { lens: lens!(example.n_sub_keys), min: 1, max: |_| SUB_KEYS_MAX }),
         ),
-        row("data", strings::DATA, &ChoiceSetting { lens: lens!(source), choices: SOURCES, name: strings::source }),
+        row("data", "Kind of keys", &ChoiceSetting { lens: lens!(source), choices: SOURCES, name: source_label }),
         row(
             "own",
             strings::IMPORT,
@@ -289,10 +289,10 @@ impl Config for PlacementConfig {
             },
         )
         .in_advanced_panel(),
-        row("n", strings::N_KEYS, &IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+        row("n", "Number of keys", &IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
         row(
             "access",
-            strings::ACCESS,
+            "Access pattern",
             &ChoiceSetting { lens: lens!(access), choices: ACCESSES, name: strings::access },
         ),
         row(
@@ -301,10 +301,10 @@ impl Config for PlacementConfig {
             &TextSetting { lens: lens!(zipf), parse: parse_zipf, format: format_zipf, control: Control::Hidden },
         ),
         row("percent", strings::CELEBRITY, &SliderSetting { lens: lens!(percent), min: 0, max: |_| 100 }),
-        row("nodes", strings::NODES, &SliderSetting { lens: lens!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
+        row("nodes", "Servers", &SliderSetting { lens: lens!(n_nodes), min: 1, max: |_| N_NODES_MAX }),
         row(
             "weights",
-            strings::WEIGHTS,
+            "Server weights",
             &TextSetting {
                 lens: lens!(weights),
                 parse: parse_weights,
@@ -312,22 +312,22 @@ impl Config for PlacementConfig {
                 control: Control::Number(Quantity::Custom),
             },
         )
-        .hint(strings::WEIGHTS_HINT),
+        .hint("One number per server, such as 4 2 1. The default weight is 1. “This run” shows the effect."),
         row(
             "shards",
-            strings::SHARDS,
+            "Shards in total",
             &IntegerSetting { lens: lens!(n_shards), min: 1, max: N_SHARDS_MAX, stops: SHARDS },
         ),
-        row("hot", strings::N_HOT, &SliderSetting { lens: lens!(n_hot), min: 0, max: |_| N_HOT_MAX }),
+        row("hot", "Salting: hot keys to split", &SliderSetting { lens: lens!(n_hot), min: 0, max: |_| N_HOT_MAX }),
         row(
             "m",
-            strings::SALTS,
+            "Sub-keys per hot key",
             &TextSetting { lens: lens!(salts), parse: parse_salts, format: u16::to_string, control: SALTS },
         ),
         row(
             "salt",
-            strings::SALT_POSITION,
-            &ChoiceSetting { lens: lens!(salt_position), choices: SALT_POSITIONS, name: strings::salt_position },
+            "Position of the salt",
+            &ChoiceSetting { lens: lens!(salt_position), choices: SALT_POSITIONS, name: salt_position_label },
         ),
         row(
             "show",
@@ -342,48 +342,83 @@ impl Config for PlacementConfig {
                 name: |measure| measure.map_or("", strings::measure),
             },
         ),
-        row("gb", strings::GB, &IntegerSetting { lens: lens!(sizes.gb), min: 1, max: GB_MAX, stops: &[] })
-            .in_optional_section(),
-        row("mbs", strings::MB_S, &IntegerSetting { lens: lens!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] })
+        row("gb", "Current data size, GB", &IntegerSetting { lens: lens!(sizes.gb), min: 1, max: GB_MAX, stops: &[] })
             .in_optional_section(),
         row(
+            "mbs",
+            "Bandwidth per server, MB/s",
+            &IntegerSetting { lens: lens!(sizes.mb_s), min: 1, max: MB_S_MAX, stops: &[] },
+        )
+        .in_optional_section(),
+        row(
             "overhead",
-            strings::OVERHEAD,
+            "Memory per shard, MB",
             &IntegerSetting { lens: lens!(sizes.overhead_mb), min: 0, max: OVERHEAD_MB_MAX, stops: &[] },
         )
         .in_optional_section(),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
+        row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("more"),
         row(
             "rr",
-            strings::routing::REFRESH,
+            "Seconds between table refreshes (0: on every move)",
             &IntegerSetting { lens: lens!(routing.refresh_s), min: 0, max: REFRESH_S_MAX as u32, stops: REFRESHES_S },
         )
         .in_optional_section(),
         row(
             "rm",
-            strings::routing::MOVES,
+            "Shard moves per minute",
             &IntegerSetting { lens: lens!(routing.moves_per_min), min: 0, max: MOVES_PER_MIN_MAX as u32, stops: MOVES },
         )
         .in_optional_section(),
         row(
             "rc",
-            strings::routing::CLIENTS,
+            "Clients",
             &IntegerSetting { lens: lens!(routing.n_clients), min: 1, max: CLIENTS_MAX as u32, stops: CLIENTS },
         )
         .in_optional_section(),
         row(
             "rw",
-            strings::routing::ON_WRONG_NODE,
-            &ChoiceSetting {
-                lens: lens!(routing.on_wrong_node),
-                choices: ON_WRONG_NODE,
-                name: strings::routing::on_wrong_node,
-            },
+            "What a former owner does",
+            &ChoiceSetting { lens: lens!(routing.on_wrong_node), choices: ON_WRONG_NODE, name: on_wrong_node },
         )
         .in_optional_section(),
     ];
 
     fingerprint_field!(trace);
+}
+
+fn requests_label(requests: Requests) -> &'static str {
+    match requests {
+        Requests::Ordinary => "Ordinary",
+        Requests::RangeQuery => "A range query",
+        Requests::HotKey => "One hot key",
+    }
+}
+
+/// Returns the label of a key source.
+fn source_label(source: Source) -> &'static str {
+    match source {
+        Source::Generated(DataKind::Posts) => "Posts, keyed by user and time",
+        Source::Generated(DataKind::Users) => "Sequential user ids",
+        Source::Generated(DataKind::Names) => "Names",
+        Source::Generated(DataKind::Sensors) => "Sensor readings, keyed by time",
+        Source::Imported => "Your own keys",
+    }
+}
+
+/// Returns the label of a salt position.
+fn salt_position_label(position: SaltPosition) -> &'static str {
+    match position {
+        SaltPosition::Behind => "Suffix: name#07",
+        SaltPosition::InFront => "Prefix: 07#name",
+    }
+}
+
+fn on_wrong_node(action: OnWrongNode) -> &'static str {
+    match action {
+        OnWrongNode::Forward => "Forwards the request",
+        OnWrongNode::Redirect => "Redirects to the new owner",
+        OnWrongNode::Error => "Returns an error",
+    }
 }
 
 /// Formats a Zipf exponent as it appears in URLs and on the slider.

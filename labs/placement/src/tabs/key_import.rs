@@ -132,6 +132,9 @@ pub fn is_missing(config: &PlacementConfig) -> bool {
     config.source == Source::Imported && lookup(config).is_none()
 }
 
+const NO_IMPORT: &str = "You have not added any keys yet, so the picture shows generated posts. \
+    Paste or open a list under Settings, Advanced.";
+
 /// Renders a notice if the URL refers to keys that are unavailable.
 pub fn missing_notice(state: &PlacementState) -> Html {
     let config = state.config();
@@ -139,12 +142,24 @@ pub fn missing_notice(state: &PlacementState) -> Html {
         return placeholder();
     }
     let (title, text) = if config.import_fingerprint.is_empty() {
-        (strings::IMPORT, strings::NO_IMPORT.to_owned())
+        (strings::IMPORT, NO_IMPORT.to_owned())
     } else {
-        (strings::IMPORT_MISSING, strings::import_unavailable(&config.import_fingerprint))
+        ("This link’s keys are missing", import_unavailable(&config.import_fingerprint))
     };
     notice(title, html! { <p>{ text }</p> })
 }
+
+/// Returns the notice for a URL whose imported keys stayed in another browser.
+fn import_unavailable(fingerprint: &str) -> String {
+    format!(
+        "This link refers to a list of keys with the fingerprint {fingerprint}. The list stayed in the browser where \
+         it was opened. Open the same list under Settings, Advanced, to see the same result. \
+         Until then, the page shows generated posts."
+    )
+}
+
+const IMPORT_LINK_HINT: &str = "This list is too long for a link. The link carries only its fingerprint, so whoever \
+    opens it needs the same list.";
 
 /// Renders the import panel with a summary of the imported keys.
 pub fn import_panel(state: &PlacementState) -> Html {
@@ -156,7 +171,7 @@ pub fn import_panel(state: &PlacementState) -> Html {
         Some(user_keys) => import_report(&user_keys.imported, user_keys.keys.len()),
         None => placeholder(),
     };
-    let url_hint = if state.config().import_fingerprint.is_empty() { "" } else { strings::IMPORT_LINK_HINT };
+    let url_hint = if state.config().import_fingerprint.is_empty() { "" } else { IMPORT_LINK_HINT };
     let children =
         vec![html! { <KeyImportField text_max={IMPORT_BYTES_MAX} {text} {on_import} /> }, summary, hint(url_hint)];
     panel("own-keys", strings::IMPORT, children)

@@ -5,6 +5,7 @@ use faultline_model::partitioning::placement::routing::formulas::{stale_share, s
 use faultline_model::partitioning::placement::routing::{
     self, DURATION_S, MOVES_FROM_S, MOVES_TO_S, OnWrongNode, Route, Routing, RoutingOutcome, RoutingStats,
 };
+use faultline_platform::format::{counted, format_thousands, percent_from_ppm};
 use faultline_ui::widgets::status;
 use faultline_viz::chart::{Axis, Chart, Series, chart};
 use yew::prelude::*;
@@ -70,8 +71,30 @@ impl RoutingRun {
 /// Renders the chart, with its totals below it.
 pub fn figure(config: &PlacementConfig, is_narrow: bool) -> Html {
     let all = RoutingRun::all(config);
-    let totals = format!("{} {}", strings::description(&all), strings::costs(&all));
+    let totals = format!("{} {}", describe_routes(&all), costs_text(&all));
     html! { <div>{ chart(&misrouted_chart(&all, is_narrow)) }{ status(totals) }</div> }
+}
+
+/// Compares the three routing approaches in a sentence.
+fn describe_routes(all: &[RoutingRun; 3]) -> String {
+    let [any, tier, client] = all;
+    format!(
+        "{}. Requests misrouted meanwhile: {} if the clients hold the table, {} with a routing tier, and {} if clients \
+         contact any server.",
+        counted(client.outcome.n_moves.into(), "shard moves", "shards move"),
+        percent_from_ppm(10 * client.during_moves().wrong_milli_percent(), 1),
+        percent_from_ppm(10 * tier.during_moves().wrong_milli_percent(), 1),
+        percent_from_ppm(10 * any.during_moves().wrong_milli_percent(), 1)
+    )
+}
+
+/// Gives the hops that each approach needs, and the requests that fail, if any do.
+fn costs_text(all: &[RoutingRun; 3]) -> String {
+    let [any, tier, client] = all.each_ref().map(|run| strings::hops(run.before_moves().hops_milli()));
+    let hops = format!("Hops per request while no shard moves: {client}, {tier} and {any}.");
+    let n_failed = all.each_ref().map(|run| run.outcome.total.n_failed);
+    let [any, tier, client] = n_failed.map(|n| format_thousands(n.into()));
+    if n_failed == [0; 3] { hops } else { format!("{hops} Failed requests: {client}, {tier} and {any}.") }
 }
 
 /// Charts the share of misrouted requests over time.
@@ -83,9 +106,9 @@ pub fn misrouted_chart(all: &[RoutingRun; 3], is_narrow: bool) -> Chart {
 
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     Chart {
-        description: strings::description(all),
-        x: axis(strings::TIME, f64::from(DURATION_S) / 60.0, 1),
-        y: axis(strings::MISROUTED_SHARE, to, 1),
+        description: describe_routes(all),
+        x: axis("Time, min", f64::from(DURATION_S) / 60.0, 1),
+        y: axis("Misrouted requests, %", to, 1),
         series,
         markers: Vec::new(),
         cursor: None,
@@ -120,7 +143,7 @@ mod tests {
 
     #[test]
     fn the_summary_claims_no_misrouting_if_nothing_moves() {
-        let text = strings::description(&RoutingRun::all(&PlacementConfig::from_query("rm=0").0));
+        let text = describe_routes(&RoutingRun::all(&PlacementConfig::from_query("rm=0").0));
         assert!(text.starts_with("0 shards move. Requests misrouted meanwhile: 0"), "{text}");
     }
 

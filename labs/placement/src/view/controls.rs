@@ -9,7 +9,6 @@ use faultline_ui::widgets::{hint, panel, placeholder};
 use yew::prelude::*;
 
 use super::example_controls;
-use crate::picture::example;
 use crate::run::Measure;
 use crate::settings::{AccessKind, PlacementConfig, Source, ZIPF_MAX, format_zipf};
 use crate::strings;
@@ -25,7 +24,7 @@ pub fn settings(session: &PlacementSession, measure: Measure) -> Controls {
         return example_controls::controls(session);
     }
     Controls::default()
-        .with("measure", measure_choice(strings::MEASURES, session, measure))
+        .with("measure", measure_choice("Load to show", session, measure))
         .fields(session, &["show", "data", "access", "nodes", "hot"])
 }
 
@@ -57,10 +56,13 @@ fn skew_slider(session: &PlacementSession) -> Html {
     )
 }
 
+const SIZE_HINT: &str = "With twelve keys you can follow each key to its server. A large run has up to a million keys, \
+    64 servers and five strategies, and draws the load on each server.";
+
 /// Renders the choice between the example and a large run.
 pub fn size(session: &PlacementSession) -> Html {
-    let parts = vec![fields(session, "", &["example"]), hint(example::strings::SIZE_HINT)];
-    panel("more", example::strings::SIZE, parts)
+    let parts = vec![fields(session, "", &["example"]), hint(SIZE_HINT)];
+    panel("more", "Size of the run", parts)
 }
 
 /// Renders the settings of a large run that are not beside the visualisation.

@@ -27,8 +27,10 @@ pub fn strategy_switch(session: &Session<PlacementConfig>) -> Html {
     setting_switch(session, ["by", strings::SHARD_BY], &strategies, current)
 }
 
+const KEY_SET_NAMES: [&str; 2] = ["Names", "Timestamps"];
+
 pub fn keys_switch(session: &Session<PlacementConfig>) -> Html {
-    let key_sets = [("names", strings::KEY_SET_NAMES[0]), ("times", strings::KEY_SET_NAMES[1])];
+    let key_sets = [("names", KEY_SET_NAMES[0]), ("times", KEY_SET_NAMES[1])];
     let (current, _) = key_sets[usize::from(session.config.example.keys == KeySet::Timestamps)];
-    setting_switch(session, ["example", strings::KEYS], &key_sets, current)
+    setting_switch(session, ["example", "Keys"], &key_sets, current)
 }

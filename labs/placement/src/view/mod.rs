@@ -29,10 +29,10 @@ use super::tabs::key_import::{is_missing, missing_notice};
 use super::tabs::{self, PlacementTabProps};
 
 const PROGRESS_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::RUNNING,
-    stopped: strings::STOPPED,
-    stop: strings::STOP,
-    resume: strings::RESUME,
+    running: "Placing the keys …",
+    stopped: "Stopped. The picture still shows the previous settings.",
+    stop: "Stop",
+    resume: "Continue",
 };
 
 /// State shared by the page's views.
@@ -112,7 +112,7 @@ pub fn PlacementLab() -> Html {
     let is_large_run_outdated = || !job.is_settled || is_missing(&session.config);
     let page = PageSlots {
         class: "placement",
-        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
+        aria_labels: ["Keys, servers and their load", strings::SETTINGS],
         fingerprint: Some(&|| state.as_ref().map(PlacementState::fingerprint).unwrap_or_default()),
         is_stale: state.is_none() || (shows_large_run && is_large_run_outdated()),
         notice,

@@ -8,7 +8,6 @@ use faultline_model::protocols::quorum_system::{Family, Quorum, QuorumSystem, Vo
 
 use super::report::strict;
 use crate::settings::QuorumConfig;
-use crate::strings::SLOPPY_NO_OVERLAP;
 
 /// Maximum number of minimal quorums on a line of the report.
 const LISTED_MAX: usize = 40;
@@ -107,7 +106,7 @@ fn list_minimal(family: &Family) -> String {
 fn overlap(config: &QuorumConfig, writes: &Family, other: &Family) -> String {
     match writes.first_disjoint(other) {
         Some((write, other)) => format!("no, {} and {}", letters(write), letters(other)),
-        None if config.is_sloppy() => SLOPPY_NO_OVERLAP.to_owned(),
+        None if config.is_sloppy() => "no, sloppy quorums need not overlap".to_owned(),
         None => "yes".to_owned(),
     }
 }

@@ -58,8 +58,8 @@ const PANELS: Choices<OpenPanel> = &[
 
 const LATENCIES: Control = Control::Examples {
     examples: &strings::LATENCY_CHOICES,
-    other: strings::OTHER_LATENCY,
-    label: strings::OWN_LATENCY_LABEL,
+    other: "as entered under Advanced",
+    label: "Latency as text",
 };
 /// Setting N also clamps R and W.
 const N: Lens<QuorumConfig, u8> = Lens { get: |config| config.n, set: |config, n| *config = config.with_n(n) };
@@ -199,6 +199,9 @@ impl Default for QuorumConfig {
     }
 }
 
+const VECTOR_LIMIT: &str = "Version vectors count only the writes that A to I coordinate, so they treat a write \
+    through any other server as concurrent with every later one.";
+
 impl QuorumConfig {
     /// Returns the protocol with these settings.
     pub fn protocol(&self) -> Leaderless {
@@ -251,7 +254,7 @@ impl QuorumConfig {
     pub fn version_vector_limit(&self) -> Option<&'static str> {
         let has_vectors = self.conflicts != Conflicts::LastWriteWins || self.respects_causality;
         let is_too_large = self.scenario.live.until.is_none() && usize::from(self.n_replicas()) > COUNTED_MAX;
-        (has_vectors && is_too_large).then_some(strings::VECTOR_LIMIT)
+        (has_vectors && is_too_large).then_some(VECTOR_LIMIT)
     }
 
     /// Returns the simulator setup.
@@ -314,47 +317,45 @@ impl Config for QuorumConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         state_row("live", &LiveSetting),
-        row("votes", strings::VOTES_LABEL, &VotesSetting).hint(strings::VOTES_HINT),
-        row("writes", strings::WRITE_SETS_LABEL, &SetsSetting(1)),
-        row("reads", strings::READ_SETS_LABEL, &SetsSetting(0)).hint(strings::SETS_HINT),
-        row("rtt", strings::ROUND_TRIPS_LABEL, &RoundTripsSetting).hint(strings::ROUND_TRIPS_HINT),
-        row("distance", strings::DISTANCE_LABEL, &DistanceSetting).hint(strings::DISTANCE_HINT),
+        row("votes", "Votes of A, B, C, …", &VotesSetting).hint("0 to 9 each, and V in total. R and W count votes."),
+        row("writes", "Write quorums", &SetsSetting(1)),
+        row("reads", "Read quorums", &SetsSetting(0)).hint(strings::SETS_HINT),
+        row("rtt", "Latency of each replica, in ms", &RoundTripsSetting).hint(
+            "The round trips to A, B, C, …, such as 4 70 160. They replace the message latency. \
+             See Working for the result.",
+        ),
+        row("distance", "Distance to the nearest and the farthest replica", &DistanceSetting).hint(
+            "One way, such as 5ms..45ms, or off. Ana is nearest to A, and Ben to the last replica. \
+             It replaces the message latency.",
+        ),
         row(
             "n",
-            strings::N_LABEL,
+            "Replicas (N)",
             &SizeSetting {
                 slider: SliderSetting { lens: N, min: 1, max: QuorumConfig::n_max },
                 conflict: |config| (!config.counts_replicas()).then_some("the votes or sets already decide N"),
             },
         ),
-        row("w", strings::W_LABEL, &W_SETTING),
-        row("r", strings::R_LABEL, &R_SETTING),
+        row("w", "Write quorum (W)", &W_SETTING),
+        row("r", "Read quorum (R)", &R_SETTING),
         row(
             "lat",
-            strings::LATENCY_LABEL,
+            "Message latency",
             &TextSetting { lens: lens!(latency), parse: parse_latency, format: Latency::to_string, control: LATENCIES },
         )
         .advanced_choices(&["lnkd-ssd", "lnkd-disk", "ymmr", "wan"])
         .link_only("network")
-        .hint(strings::LATENCY_HINT),
-        row(
-            "repair",
-            strings::REPAIR_LABEL,
-            &ChoiceSetting { lens: lens!(repair), choices: REPAIRS, name: strings::repair_name },
-        ),
+        .hint("5ms, 2ms..8ms (uniform), exp 5ms (exponential), lnkd-ssd, lnkd-disk, ymmr or wan"),
+        row("repair", "Read repair", &ChoiceSetting { lens: lens!(repair), choices: REPAIRS, name: repair_name }),
         row(
             "conflicts",
-            strings::CONFLICTS_LABEL,
-            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: strings::conflicts_name },
+            "Conflicting values",
+            &ChoiceSetting { lens: lens!(conflicts), choices: CONFLICTS, name: conflicts_name },
         ),
-        row(
-            "hints",
-            strings::HINTS_LABEL,
-            &ChoiceSetting { lens: lens!(has_hints), choices: OFF_ON, name: strings::switch_name },
-        ),
+        row("hints", "Hinted handoff", &ChoiceSetting { lens: lens!(has_hints), choices: OFF_ON, name: switch_name }),
         row(
             "spares",
-            strings::SPARES_LABEL,
+            "Spare nodes (for a sloppy quorum)",
             &SizeSetting {
                 slider: SliderSetting { lens: lens!(spares), min: 0, max: |_| SPARES_MAX },
                 conflict: |config| {
@@ -362,27 +363,36 @@ impl Config for QuorumConfig {
                 },
             },
         )
-        .hint(strings::SPARES_HINT),
-        row("sloppy", strings::SLOPPY_LABEL, &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false })
-            .advanced("replication"),
-        row("detect", strings::DETECT_LABEL, &BoolSetting { lens: lens!(detects_failures), is_inverted: false })
-            .advanced("replication"),
-        row("causal", strings::CAUSAL_LABEL, &BoolSetting { lens: lens!(respects_causality), is_inverted: false })
-            .advanced("replication"),
+        .hint("Spares are used only with hinted handoff."),
+        row(
+            "sloppy",
+            "With hinted handoff, the coordinator’s own hints count (a sloppy quorum)",
+            &BoolSetting { lens: lens!(counts_own_hints), is_inverted: false },
+        )
+        .advanced("replication"),
+        row(
+            "detect",
+            "The coordinator knows who is down, and refuses requests without a quorum",
+            &BoolSetting { lens: lens!(detects_failures), is_inverted: false },
+        )
+        .advanced("replication"),
+        row(
+            "causal",
+            "With last write wins, timestamps decide only between concurrent writes",
+            &BoolSetting { lens: lens!(respects_causality), is_inverted: false },
+        )
+        .advanced("replication"),
         row(
             "sync",
-            strings::SYNC_LABEL,
+            "Anti-entropy every",
             &TextSetting { lens: lens!(sync), parse: parse_sync, format: format_sync, control: DURATION_FIELD },
         )
-        .hint(strings::SYNC_HINT),
-        row(
-            "timeout",
-            strings::TIMEOUT_LABEL,
-            &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX },
-        ),
-        row("loss", strings::LOSS_LABEL, &PercentSetting { lens: lens!(loss) }).advanced("network"),
-        row("dup", strings::DUPLICATION_LABEL, &PercentSetting { lens: lens!(duplication) }).advanced("network"),
-        row("fifo", strings::FIFO_LABEL, &BoolSetting { lens: lens!(is_fifo), is_inverted: true }).advanced("network"),
+        .hint("a time such as 50ms, or off"),
+        row("timeout", "Timeout", &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX }),
+        row("loss", "Lost messages, in percent", &PercentSetting { lens: lens!(loss) }).advanced("network"),
+        row("dup", "Duplicated messages, in percent", &PercentSetting { lens: lens!(duplication) }).advanced("network"),
+        row("fifo", "Messages can overtake each other", &BoolSetting { lens: lens!(is_fifo), is_inverted: true })
+            .advanced("network"),
         row(
             "node",
             strings::NODE_LABEL,
@@ -393,16 +403,16 @@ impl Config for QuorumConfig {
                 control: Control::Number(Quantity::Availability),
             },
         ),
-        row("t", strings::AFTER_LABEL, &DurationSetting { lens: lens!(after), min: Tick::ZERO, max: AFTER_MAX }),
         row(
-            "ben",
-            strings::BEN_LABEL,
-            &ChoiceSetting { lens: lens!(ben_writes), choices: BEN, name: strings::ben_name },
+            "t",
+            "Time from the write’s confirmation to the read",
+            &DurationSetting { lens: lens!(after), min: Tick::ZERO, max: AFTER_MAX },
         ),
+        row("ben", "In a live run, Ben", &ChoiceSetting { lens: lens!(ben_writes), choices: BEN, name: ben_name }),
         row(
             "race",
-            strings::RACE_LABEL,
-            &ChoiceSetting { lens: lens!(is_race_fair), choices: RACES, name: strings::race_name },
+            "Which replica replies first",
+            &ChoiceSetting { lens: lens!(is_race_fair), choices: RACES, name: race_name },
         )
         .advanced("network"),
         state_row("initial", &InitialSetting),
@@ -446,6 +456,39 @@ impl Config for QuorumConfig {
         SetsSetting(side).write(self) != SetsSetting(side).write(before)
             || sizes(self).iter().any(|size| !allowed.contains(size))
     }
+}
+
+/// Returns the label of a read repair mode.
+fn repair_name(repair: Repair) -> &'static str {
+    match repair {
+        Repair::Off => "off",
+        Repair::Async => "asynchronous, after the response",
+        Repair::WriteBack => "before the response (write-back)",
+    }
+}
+
+/// Returns the label of a conflict resolution strategy.
+fn conflicts_name(conflicts: Conflicts) -> &'static str {
+    match conflicts {
+        Conflicts::LastWriteWins => "last write wins",
+        Conflicts::Siblings => "keep both, as siblings",
+        Conflicts::Merge => "merge them when they are read",
+    }
+}
+
+/// Returns the label of a switch's state.
+fn switch_name(is_on: bool) -> &'static str {
+    if is_on { "on" } else { "off" }
+}
+
+/// Returns what Ben does in a live run.
+fn ben_name(writes: bool) -> &'static str {
+    if writes { "writes too" } else { "reads" }
+}
+
+/// Returns which replica replies first in a live run.
+fn race_name(is_fair: bool) -> &'static str {
+    if is_fair { "any (a fair race)" } else { "a stale one (the worst case)" }
 }
 
 #[cfg(test)]
@@ -545,7 +588,7 @@ mod tests {
             let steps = format!("0 write c0 r{last} x=1;50 write c0 r{last} x=2;100 read c0 r0 x");
             let config = parse(&format!("{sizes}&conflicts=siblings&do={steps}"));
             let n_siblings = super::super::run::experiment(&config).recording.operations()[2].outcome.seen().len();
-            assert_eq!(config.version_vector_limit(), (n_siblings > 1).then_some(strings::VECTOR_LIMIT), "{sizes}");
+            assert_eq!(config.version_vector_limit(), (n_siblings > 1).then_some(VECTOR_LIMIT), "{sizes}");
         }
         assert_eq!(parse("live=on&n=12&conflicts=siblings").version_vector_limit(), None);
     }

@@ -15,16 +15,25 @@ use crate::run::{ClosedForm, K_VALUES, availability_samples, report, within_vers
 use crate::settings::QuorumConfig;
 use crate::strings;
 
+const FIGURES: &str = "The quorums in figures: minimal sets, overlap, availability and load";
+
 /// Renders the report's lines about the quorums, folded.
 pub fn quorum_figures(config: &QuorumConfig, exact: &ClosedForm) -> Html {
     let lines = report::quorum_lines(config, exact).into_iter().map(|(label, value)| row(label, vec![value]));
-    html! { <div class="quorum-figures">{ folded(strings::FIGURES, table(strings::FIGURES, &[], lines.collect())) }</div> }
+    html! { <div class="quorum-figures">{ folded(FIGURES, table(FIGURES, &[], lines.collect())) }</div> }
 }
+
+const STRICT_FIGURES: &str = "These figures describe strict quorums. With your stand-ins, requests can survive more \
+    crashes, but quorums need not overlap.";
 
 /// Says that figures leave out the stand-ins, if there are any.
 pub fn strict_note(config: &QuorumConfig) -> Html {
-    if config.is_sloppy() { paragraph(strings::STRICT_FIGURES) } else { placeholder() }
+    if config.is_sloppy() { paragraph(STRICT_FIGURES) } else { placeholder() }
 }
+
+const OPERATIONS: &str = "Operations";
+const READS: &str = "Reads";
+const WRITES: &str = "Writes";
 
 /// Renders the availability of reads and writes, in closed form and sampled.
 pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html {
@@ -34,11 +43,11 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html
         let cells = [report::crashes(crashes), format::probability(probability)];
         row(name, cells.into_iter().chain(sampled.map(report::sampled_share)).collect())
     };
-    let names = [strings::OPERATIONS, strings::CRASHES, strings::EXACT, strings::SAMPLED_AVAILABILITY];
+    let names = [OPERATIONS, "Survives", "Available", "Sampled"];
     let columns = head(&names[..3 + usize::from(sampled.is_some())]);
     let rows = vec![
-        line(strings::READS, exact.crashes.0, exact.availability.0, sampled.map(|sampled| sampled.0)),
-        line(strings::WRITES, exact.crashes.1, exact.availability.1, sampled.map(|sampled| sampled.1)),
+        line(READS, exact.crashes.0, exact.availability.0, sampled.map(|sampled| sampled.0)),
+        line(WRITES, exact.crashes.1, exact.availability.1, sampled.map(|sampled| sampled.1)),
     ];
     panel(
         "availability-of",
@@ -47,12 +56,18 @@ pub fn availability(session: &Session<QuorumConfig>, exact: &ClosedForm) -> Html
     )
 }
 
+const SAMPLING: &str = "Simulating requests …";
+const WARS_HINT: &str = "This is one write and one read in the WARS model (Bailis et al., VLDB 2012). Both go to all N \
+    replicas, with the latency chosen under Settings. The model has no failures, no repair and no spare nodes, so the \
+    cluster above can do better or worse.";
+const VERSIONS: &str = "Within the last k versions";
+
 /// Renders staleness: the t-visibility curve, a field for t, and the closed form for k-staleness.
 pub fn staleness(session: &Session<QuorumConfig>, sampled: Option<&Evaluated>, is_narrow: bool) -> Html {
     let config = &session.config;
     let curve_view = match sampled {
         Some(sampled) => freshness(config, sampled, is_narrow),
-        None => paragraph(strings::SAMPLING),
+        None => paragraph(SAMPLING),
     };
     let versions = K_VALUES
         .iter()
@@ -64,9 +79,12 @@ pub fn staleness(session: &Session<QuorumConfig>, sampled: Option<&Evaluated>, i
         vec![
             curve_view,
             field(session, "t"),
-            hint(strings::WARS_HINT),
-            table(strings::VERSIONS, &head(&["k", strings::VERSIONS]), versions.collect()),
-            hint(strings::VERSIONS_HINT),
+            hint(WARS_HINT),
+            table(VERSIONS, &head(&["k", VERSIONS]), versions.collect()),
+            hint(
+                "This table assumes that a write reaches only W random replicas, which gives 1 − (C(N−W, R) / C(N, \
+                 R))^k. In the samples above, a write keeps spreading, so more reads are fresh.",
+            ),
         ],
     )
 }
@@ -79,7 +97,10 @@ fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Htm
 
     let at_once = sampled.consistent_at(0.0);
     let curve = if at_once.hits == at_once.trials {
-        paragraph(strings::ALWAYS_FRESH)
+        paragraph(
+            "No sampled read was stale with these quorums and this latency, so there is no curve to draw. \
+             For a curve, choose R + W ≤ N, and a latency with a long tail under Settings.",
+        )
     } else {
         super::staleness_curve::curve(config, sampled, reference.as_ref(), is_narrow)
     };
@@ -94,34 +115,36 @@ fn freshness(config: &QuorumConfig, sampled: &Evaluated, is_narrow: bool) -> Htm
     }
 }
 
+const PUBLISHED: &str = "Published (Bailis et al. 2012)";
+
 /// Renders the values that were published for these settings, and why the samples differ from them.
 fn published_values(config: &QuorumConfig, reference: &Published) -> Html {
-    let line = row(strings::PUBLISHED, vec![report::published_sentence(reference)]);
+    let line = row(PUBLISHED, vec![report::published_sentence(reference)]);
     html! {
         <div>
-            { table(strings::PUBLISHED, &[], vec![line]) }
+            { table(PUBLISHED, &[], vec![line]) }
             { hint(report::published_hint(config.latency)) }
         </div>
     }
 }
 
+const LATENCIES_HINT: &str = "A read waits for the R-th fastest of N replies, and a write for the W-th fastest. Larger \
+    quorums give fresher reads but higher latency. These figures come from the same trials as the share \
+    of fresh reads.";
+
 /// Renders read and write latency quantiles from the same trials.
 pub fn latencies(sampled: Option<&Evaluated>) -> Html {
     let Some(sampled) = sampled else {
-        return panel("latencies", strings::LATENCIES, vec![paragraph(strings::SAMPLING)]);
+        return panel("latencies", strings::LATENCIES, vec![paragraph(SAMPLING)]);
     };
     let line = |name, quantile: &dyn Fn(u16) -> Quantile| {
         row(name, strings::QUANTILES.map(|(per_mille, _)| latency(quantile(per_mille).value_ms)).to_vec())
     };
     let columns: Vec<&'static str> =
-        std::iter::once(strings::OPERATIONS).chain(strings::QUANTILES.map(|(_, name)| name)).collect();
+        std::iter::once(OPERATIONS).chain(strings::QUANTILES.map(|(_, name)| name)).collect();
     let rows = vec![
-        line(strings::READS, &|per_mille| sampled.read_ms(per_mille)),
-        line(strings::WRITES, &|per_mille| sampled.write_ms(per_mille)),
+        line(READS, &|per_mille| sampled.read_ms(per_mille)),
+        line(WRITES, &|per_mille| sampled.write_ms(per_mille)),
     ];
-    panel(
-        "latencies",
-        strings::LATENCIES,
-        vec![table(strings::LATENCIES, &head(&columns), rows), hint(strings::LATENCIES_HINT)],
-    )
+    panel("latencies", strings::LATENCIES, vec![table(strings::LATENCIES, &head(&columns), rows), hint(LATENCIES_HINT)])
 }

@@ -36,7 +36,6 @@ use self::theory::{theory, voting_rules};
 use super::run::challenge::{QuorumResults, measures};
 use super::run::{self, ClosedForm, report};
 use super::settings::QuorumConfig;
-use super::strings;
 use super::view::controls::{network, replication};
 
 lazy_view! { static SEARCH: SearchRequest<QuorumConfig> = quorum_search::quorum_search(search_view); }
@@ -64,7 +63,14 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
             }
         }),
         section(Tab::Theory, "", |props| {
-            if props.page.config().is_sampled() { folded(strings::DETAILS, metrics_tab(props)) } else { placeholder() }
+            if props.page.config().is_sampled() {
+                folded(
+                    "Detailed tables: fresh reads, latency and availability, with the lab’s own latency",
+                    metrics_tab(props),
+                )
+            } else {
+                placeholder()
+            }
         }),
         section(Tab::Theory, "Riak", |props| {
             real_system_section(&props.page.layout, super::picture::layout::plain_layout)
@@ -174,8 +180,8 @@ fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<C
 pub fn action_menu(page: &SimPage<QuorumConfig>) -> Html {
     let key = parse_builtin("x");
     let buttons = [
-        ClientOpButton { label: strings::WRITE, key, action: None },
-        ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
+        ClientOpButton { label: "Write x", key, action: None },
+        ClientOpButton { label: "Read x", key, action: Some(Command::Read) },
     ];
     page.action_menu(
         &MenuOptions { operations: &buttons, slow: Tick::from_millis(20), skew_us: Some(-50_000) },

@@ -23,8 +23,17 @@ pub fn curve(config: &QuorumConfig, sampled: &Evaluated, published: Option<&Publ
     let points = sampled.curve(to_ms, N_POINTS);
 
     chart(&Chart {
-        description: format!("{}: {}.", strings::CURVE, report::sampled_share(sampled.consistent_at(0.0))),
-        x: Axis { label: strings::CURVE_X.to_owned(), from: 0.0, to: to_ms, is_log: false, decimals: 2 },
+        description: format!(
+            "Fresh reads by time since the write: {}.",
+            report::sampled_share(sampled.consistent_at(0.0))
+        ),
+        x: Axis {
+            label: "Time since the write was confirmed, ms".to_owned(),
+            from: 0.0,
+            to: to_ms,
+            is_log: false,
+            decimals: 2,
+        },
         y: share_axis(&points),
         series: vec![series(&points)],
         markers: published.map(markers).unwrap_or_default(),
@@ -45,7 +54,7 @@ fn share_axis(points: &[Point]) -> Axis {
     // Start at the multiple of ten below the lowest value, because the interesting part is near the top.
     let lowest = points.first().map_or(0.0, |first| percent(first.consistent.interval95().0));
     let from = f64::from((lowest / 10.0) as u32 * 10).min(90.0);
-    Axis { label: strings::CURVE_Y.to_owned(), from, to: 100.0, is_log: false, decimals: 2 }
+    Axis { label: "Fresh reads, %".to_owned(), from, to: 100.0, is_log: false, decimals: 2 }
 }
 
 fn series(points: &[Point]) -> Series {
@@ -63,6 +72,6 @@ fn percent(share: Probability) -> f64 {
 
 fn markers(published: &Published) -> Vec<Marker> {
     let number = |decimal: Decimal| decimal.digits() as f64 / decimal.unit() as f64;
-    let marker = |x, y| Marker { x, y, name: strings::PUBLISHED_SHORT.to_owned() };
+    let marker = |x, y| Marker { x, y, name: "published".to_owned() };
     vec![marker(0.0, number(published.consistent_at_0_percent)), marker(number(published.t_999_ms), 99.9)]
 }

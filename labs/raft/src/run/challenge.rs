@@ -8,28 +8,32 @@ use faultline_model::protocols::raft::SafetyRules;
 
 use super::ElectionStats;
 use crate::settings::RaftConfig;
-use crate::strings;
 
 /// Returns the lab's table of goal measures.
 pub fn measures() -> Table<RaftConfig, Experiment> {
     let mut table = Table::<RaftConfig, Experiment>::default();
 
-    table.count("lost_*", "1", strings::GOAL_LOST, |config, run| ElectionStats::new(config, run).n_lost);
-    table.count("elections_*", "1", strings::GOAL_ELECTIONS, |config, run| ElectionStats::new(config, run).n_won);
-    table.count("without_leader_ms_*", "100", strings::GOAL_LEADERLESS, |config, run| {
+    table.count("lost_*", "1", "Acknowledged writes lost", |config, run| ElectionStats::new(config, run).n_lost);
+    table.count("elections_*", "1", "Elections won", |config, run| ElectionStats::new(config, run).n_won);
+    table.count("without_leader_ms_*", "100", "Time without a leader that reaches a majority, in ms", |config, run| {
         ElectionStats::new(config, run).without_leader.0.div_ceil(1_000) as usize
     });
-    table.count("writes_*", "2", strings::GOAL_WRITES, |_, run| {
+    table.count("writes_*", "2", "Writes acknowledged", |_, run| {
         run.recording.operations().iter().filter(|it| it.command.is_write() && it.outcome.is_done()).count()
     });
     table.parsed("missing", "log", parse_rule, |config, _, (label, other_rules)| {
-        Condition::new(strings::goal_missing(label), config.rules == other_rules)
+        Condition::new(goal_missing(label), config.rules == other_rules)
     });
 
     table.setting("logs", "1 1 2;1;-");
     table.setting("do", "500 crash r0");
     table.other_settings();
     table
+}
+
+/// Labels the condition that only this safety rule is disabled.
+fn goal_missing(label: &str) -> String {
+    format!("Only this rule is switched off: {label}")
 }
 
 /// Parses the key of a safety rule. Returns its label, and the rules that remain without it.

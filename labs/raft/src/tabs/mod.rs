@@ -13,10 +13,13 @@ use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
 use faultline_lab_kit::sim::page::SimPage;
 use faultline_model::protocols::raft::Role;
+use faultline_model::protocols::raft::election::kth_answer;
 use faultline_model::sim::history::Command;
+use faultline_model::sim::latency::Leg;
 use faultline_model::sim::scenario::Action;
 use faultline_model::sim::world::run_until;
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::fixed;
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::lazy_view;
 use faultline_ui::widgets::{button, client_only, hint, panel, placeholder};
@@ -80,19 +83,33 @@ fn settings(page: &RaftPage) -> Html {
         <div class="panels">
             { panel("elections", strings::ELECTIONS, vec![elections, hint(strings::split_vote_hint(page.config()))]) }
             { panel("network", strings::NETWORK, vec![
-                fields(session, "", &["servers", "lat"]), hint(strings::commit_latency_hint(page.config())),
+                fields(session, "", &["servers", "lat"]), hint(commit_latency_hint(page.config())),
             ]) }
             { named_configs_panel(session, &[BASIC_RAFT, ETCD]) }
         </div>
     }
 }
 
+/// Describes the expected commit latency from the closed form, assuming exponential round-trip times.
+fn commit_latency_hint(config: &RaftConfig) -> String {
+    let n = config.servers;
+    let is_remote = false;
+    let round_trip_ms = 2.0 * config.latency.mean_ms(Leg::Write, is_remote);
+    let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round_trip_ms, k, n - 1), 1));
+    format!(
+        "A majority needs the {} fastest of {} followers. If round trips took exponential times with the same mean, \
+         that would be {majority} ms, and {all} ms for all of them.",
+        n / 2,
+        n - 1
+    )
+}
+
 /// Renders the menu of actions on the selection at the playhead.
 pub fn action_menu(page: &RaftPage) -> Html {
     let key = parse_builtin("x");
     let buttons = [
-        ClientOpButton { label: strings::WRITE, key, action: None },
-        ClientOpButton { label: strings::READ, key, action: Some(Command::Read) },
+        ClientOpButton { label: "Write x", key, action: None },
+        ClientOpButton { label: "Read x", key, action: Some(Command::Read) },
     ];
     let options = MenuOptions { operations: &buttons, slow: Tick::from_millis(20), skew_us: None };
     let can_campaign = |server: u8| {
@@ -103,7 +120,7 @@ pub fn action_menu(page: &RaftPage) -> Html {
     let election_button = match page.selection.selected {
         Some(Selection::Replica(server)) if can_campaign(server) => {
             let onclick = page.on_action().reform(move |_| Action::ElectionTimeout(server));
-            html! { <div class="deeds">{ button(strings::START_ELECTION, onclick) }</div> }
+            html! { <div class="deeds">{ button("Time out now", onclick) }</div> }
         }
         _ => placeholder(),
     };

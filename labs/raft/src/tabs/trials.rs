@@ -8,7 +8,8 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
 use faultline_model::statistics::confidence::Proportion;
-use faultline_platform::jobs::{self, use_job_if};
+use faultline_platform::format::percent_number;
+use faultline_platform::jobs::{self, ProgressStrings, use_job_if};
 use faultline_ui::widgets::{button, dynamic_text, hint};
 use yew::prelude::*;
 
@@ -33,6 +34,15 @@ impl PartialEq for TrialsPanelProps {
     }
 }
 
+const TRIALS_HINT: &str = "Each dot is a run in which every server keeps failing: it works for about 0.3 s, then it is \
+    down or partitioned for about 0.6 s. With fewer faults, fewer runs lose a write.";
+const PROGRESS: ProgressStrings = ProgressStrings {
+    running: "Running …",
+    stopped: "Stopped before all runs were done.",
+    stop: "Stop",
+    resume: "Resume",
+};
+
 /// Runs the trials for the current settings, ignoring the scenario's steps. A button opens a run that lost a write.
 #[component]
 pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> Html {
@@ -45,8 +55,8 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
 
     let lost = job.output.clone().unwrap_or_default();
     let verdict = match &job.output {
-        Some(lost) if job.is_settled => strings::lost_runs(Proportion { hits: lost.len() as u32, trials: N_RUNS }),
-        _ => strings::TRIALS_RUNNING.to_owned(),
+        Some(lost) if job.is_settled => lost_runs(Proportion { hits: lost.len() as u32, trials: N_RUNS }),
+        _ => "Testing these rules in 1,000 runs …".to_owned(),
     };
     let next_seed = next_losing_seed(&lost, config);
     let onclick = {
@@ -64,13 +74,25 @@ pub fn TrialsPanel(TrialsPanelProps { session, is_open }: &TrialsPanelProps) -> 
             <h2>{ strings::TRIALS }</h2>
             <p class={classes!("trials-said", (!lost.is_empty()).then_some("lost"))}>
                 <strong data-announce="">{ dynamic_text(verdict) }</strong>
-                if next_seed.is_some() { { button(strings::OPEN_LOST, onclick) } }
+                if next_seed.is_some() { { button("Watch a run that lost a write", onclick) } }
             </p>
             { marks(&lost) }
-            { hint(strings::TRIALS_HINT) }
-            { jobs::progress_bar(&job.progress, &strings::PROGRESS) }
+            { hint(TRIALS_HINT) }
+            { jobs::progress_bar(&job.progress, &PROGRESS) }
         </section>
     }
+}
+
+/// Summarises the trials: the percentage of runs that lost an acknowledged write, with its 95% confidence interval.
+fn lost_runs(share: Proportion) -> String {
+    if share.hits == 0 {
+        return "No acknowledged write was lost in 1,000 runs".to_owned();
+    }
+    let (low, high) = share.interval95();
+    // Whole numbers would hide the distance from 0 % and from 100 %.
+    let decimals = |share: f64| u32::from(!(0.1..0.99).contains(&share));
+    let [value, low, high] = [share.value(), low, high].map(|it| percent_number(it.up, decimals(it.up)));
+    format!("Acknowledged writes were lost in {value} % of 1,000 runs ({low} to {high} %)")
 }
 
 /// Returns the configuration that replays one trial.

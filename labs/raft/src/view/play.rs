@@ -22,7 +22,6 @@ use super::log_editor;
 use crate::run::breakage;
 use crate::run::elections::{FirstElections, N_TRIES};
 use crate::settings::{EXAMPLES, RULES, RaftConfig};
-use crate::strings;
 
 /// The end of the slider for the random extra timeout, unless a link has more.
 const JITTER_MAX_MS: i32 = 100;
@@ -117,7 +116,7 @@ fn show_breakage(session: &Session<RaftConfig>, rule: &'static str) {
 
 fn set_up_button(session: &Session<RaftConfig>) -> Html {
     let session = session.clone();
-    button(strings::SET_UP, Callback::from(move |_| open_editor(&session)))
+    button("Set up the logs", Callback::from(move |_| open_editor(&session)))
 }
 
 /// Opens the editor with the logs from which the run started, or with the first example.

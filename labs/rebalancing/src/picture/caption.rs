@@ -13,7 +13,7 @@ use crate::strings;
 /// Explains the selected change, or describes the cluster if it has not changed.
 pub fn caption(config: &RebalancingConfig, result: &SchemeResult, vm: &ViewModel) -> String {
     if vm.is_hidden() {
-        strings::ASKING.to_owned()
+        "The result stays hidden until you have made your prediction.".to_owned()
     } else if vm.has_photos() {
         photo_caption(vm)
     } else {

@@ -1,6 +1,7 @@
 //! The rules without a ring. Each server has a lane with what leads to it: remainders, shards or its score.
 
 use faultline_model::partitioning::placement::ring::node_label;
+use faultline_platform::format::pluralise_large;
 use faultline_ui::widgets::by_key;
 use faultline_viz::shapes::{SMALL, Tone, arrow, chip, gliding, lines, rect, straight, text};
 use yew::prelude::*;
@@ -9,7 +10,9 @@ use super::frame::Rows;
 use super::rule::{Rule, SHARD_WIDTH};
 use super::view_model::{Load, Photo, Server, Tally, ViewModel};
 use super::{CHIP, PictureFrame, Spot, strings};
+use crate::settings::SchemeKind;
 use crate::settings::photos::N_POSITIONS;
+use crate::strings::scheme;
 
 /// Maximum number of boxes in a lane. With more shards, a box stands for several.
 const BOXES_MAX: u32 = 40;
@@ -25,8 +28,8 @@ pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &PictureFrame) -> Html {
         Some(Rule::Remainders(slots)) => remainders(vm, slots, frame),
         Some(Rule::ShardTable(owners)) => shard_table(owners, frame),
         Some(Rule::Shards(loads)) => shard_boxes(loads, per_box, frame),
-        Some(Rule::Slots(slots)) => labelled(vm, frame, |nth| strings::slots(vm.kind, slots, vm.servers[nth].node.id)),
-        Some(Rule::Scores(scores)) => labelled(vm, frame, |nth| scores[nth].map(strings::score).unwrap_or_default()),
+        Some(Rule::Slots(slots)) => labelled(vm, frame, |nth| slots_text(vm.kind, slots, vm.servers[nth].node.id)),
+        Some(Rule::Scores(scores)) => labelled(vm, frame, |nth| scores[nth].map(score_text).unwrap_or_default()),
         Some(Rule::Ring(_)) | None => labelled(vm, frame, |_| strings::unknown(vm).to_owned()),
     };
     let x = frame.panel[0] / 2;
@@ -34,11 +37,43 @@ pub fn view(vm: &ViewModel, rule: Option<&Rule>, frame: &PictureFrame) -> Html {
     let drawn = vm.servers.iter().enumerate().filter(|(_, server)| lanes.are_legible() && vm.holds_keys(server));
     html! {
         <>
-            { text("soft", [x, first], 13, strings::rule(vm, if lanes.are_legible() { per_box } else { 1 })) }
+            { text("soft", [x, first], 13, rule_text(vm, if lanes.are_legible() { per_box } else { 1 })) }
             { text("", [x, second], 14, strings::working(vm)) }
             <g>{ for drawn.map(|(nth, server)| lane(server, lanes, nth, frame)) }</g>
             <g>{ content }</g>
         </>
+    }
+}
+
+/// Formats the remainders or buckets that lead to a server.
+fn slots_text(kind: SchemeKind, slots: &[u16], server: u16) -> String {
+    let noun = if kind == SchemeKind::ModN { "remainder" } else { "bucket" };
+    match (slots.iter().position(|id| *id == server), slots.iter().rposition(|id| *id == server)) {
+        (Some(first), Some(last)) if first < last => format!("{noun}s {first} to {last}"),
+        (first, _) => first.map(|first| format!("{noun} {first}")).unwrap_or_default(),
+    }
+}
+
+fn score_text(thousandths: u32) -> String {
+    format!("score 0.{thousandths:03}")
+}
+
+/// Returns the heading of a rule without a ring. Each of its boxes stands for up to `per_box` shards.
+fn rule_text(vm: &ViewModel, per_box: u32) -> String {
+    match (&vm.rule, vm.kind) {
+        (Some(Rule::Remainders(slots)), _) => format!("Hashes 0 to 59 are dealt to {} servers in turn", slots.len()),
+        (Some(Rule::ShardTable(owners)), _) => format!("{} fixed shards. A key never changes its shard", owners.len()),
+        (Some(Rule::Shards(loads)), _) => {
+            let shards = pluralise_large(loads.iter().map(|load| u64::from(load.n_held())).sum(), "shard");
+            match per_box {
+                1 => format!("{shards}. Only whole shards move"),
+                n => format!("{shards}. Each box stands for up to {n}"),
+            }
+        }
+        (_, SchemeKind::ModN) => "The remainder of the hash picks the server".to_owned(),
+        (_, SchemeKind::Jump) => "The hash jumps to a numbered bucket".to_owned(),
+        (_, SchemeKind::Rendezvous) => "The server with the highest score gets the key".to_owned(),
+        (_, kind) => scheme(kind).to_owned(),
     }
 }
 
@@ -203,7 +238,7 @@ fn moved_share(vm: &ViewModel, frame: &PictureFrame) -> Html {
     html! {
         <>
             <g>{ for squares }</g>
-            { text("soft", [x, y + half_height + 18], SMALL, strings::PERCENT_SQUARES) }
+            { text("soft", [x, y + half_height + 18], SMALL, "Each square is 1\u{a0}% of the keys. Filled ones move.") }
         </>
     }
 }

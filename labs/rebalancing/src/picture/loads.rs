@@ -177,7 +177,7 @@ fn column_names(vm: &ViewModel, [left, y]: [i32; 2], width: i32) -> Html {
     html! {
         <>
             { text("start", [left, y], SMALL, name(0)) }
-            { text("soft", [left + width / 2, y], SMALL, strings::COLUMNS) }
+            { text("soft", [left + width / 2, y], SMALL, "one column for each server") }
             { text("end", [left + width, y], SMALL, name(n - 1)) }
         </>
     }

@@ -13,6 +13,7 @@ mod ring;
 pub mod rule;
 pub mod view_model;
 
+use faultline_platform::format::{fixed, format_thousands};
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::hash_ring::RingGeometry;
@@ -131,6 +132,8 @@ fn photo_chip(photo: &Photo, Spot { at, size }: Spot, is_selected: bool) -> Html
     gliding(photo.hash, at, html! { <g class="photo"><g>{ for halo }</g>{ chip }</g> })
 }
 
+const FAIR_SHARE: &str = "fair share";
+
 /// Renders Ana with the number of keys that move, and the fair share.
 fn header(vm: &ViewModel) -> Html {
     let mood = match vm.tally {
@@ -143,11 +146,28 @@ fn header(vm: &ViewModel) -> Html {
     html! {
         <>
             { avatar(0, [372, 23], "0.46", mood) }
-            { text("", [372, 57], SMALL, strings::ANA) }
+            { text("", [372, 57], SMALL, "Ana") }
             { speech_bubble([499, 29], [182, 38], SpeakerSide::Left, mood, 16, speech) }
-            { text("soft", [638, 25], SMALL, strings::FAIR_SHARE) }
-            { text("", [638, 42], 14, strings::fair_share(vm)) }
+            { text("soft", [638, 25], SMALL, FAIR_SHARE) }
+            { text("", [638, 42], 14, fair_share(vm)) }
         </>
+    }
+}
+
+fn fair_share(vm: &ViewModel) -> String {
+    let share = vm.fair_share();
+    let [_, n] = vm.n_servers();
+    let is_whole = share.fract() == 0.0;
+    let rounded = if is_whole || share >= 100.0 { format_thousands(share.round() as u64) } else { fixed(share, 1) };
+
+    if vm.has_photos() {
+        format!("{} ÷ {n} {} {rounded}", vm.n_keys, if is_whole { '=' } else { '≈' })
+    } else if vm.is_hidden() {
+        "?".to_owned()
+    } else if vm.servers.iter().any(|server| server.node.weight > 1) {
+        "by weight".to_owned()
+    } else {
+        rounded
     }
 }
 
@@ -155,11 +175,11 @@ fn legend(vm: &ViewModel) -> Html {
     let has_moved = matches!(vm.tally, Tally::Moved { .. });
     let has_bars = !vm.has_photos() && vm.servers.iter().any(|server| server.load.is_some());
     let entries = [
-        (vm.has_photos(), [12, 11], Tone::Ink, strings::KEY_HASH),
-        (has_bars, [12, 11], Tone::Grey, if has_moved { strings::STAYED } else { strings::KEYS }),
-        (has_moved, [12, 11], Tone::Ghost, strings::WAS_HERE),
-        (has_moved, [12, 11], Tone::Pen, strings::MOVED),
-        (has_bars, [1, 11], Tone::Solid, strings::FAIR_SHARE),
+        (vm.has_photos(), [12, 11], Tone::Ink, "a key’s hash"),
+        (has_bars, [12, 11], Tone::Grey, if has_moved { "stayed" } else { "keys" }),
+        (has_moved, [12, 11], Tone::Ghost, "was here"),
+        (has_moved, [12, 11], Tone::Pen, "moved"),
+        (has_bars, [1, 11], Tone::Solid, FAIR_SHARE),
     ];
     let pitch = if has_bars { 82 } else { 108 };
     let entry = |(nth, (_, size, tone, name)): (i32, (bool, [i32; 2], Tone, &'static str))| {

@@ -17,6 +17,8 @@ const N_ROWS: usize = NEWCOMER as usize + 1;
 /// The least room for a photo with two digits. A fuller row wraps onto a second line.
 const PITCH_MIN: i32 = 20;
 
+const JOIN: &str = "Add server E";
+
 pub fn view(vm: &ViewModel, frame: &PictureFrame, handlers: Option<&Handlers>) -> Html {
     let [before, after] = [0, 1].map(|when| spots(vm, frame, when));
     let moved = || (0..vm.photos.len()).filter(|nth| vm.photos[*nth].is_moved());
@@ -37,7 +39,7 @@ pub fn view(vm: &ViewModel, frame: &PictureFrame, handlers: Option<&Handlers>) -
     html! {
         <>
             <g>{ for (0..vm.servers.len()).map(|nth| server_row(vm, nth, frame)) }</g>
-            <g>{ for join_button(vm, free_row, strings::JOIN, handlers) }</g>
+            <g>{ for join_button(vm, free_row, JOIN, handlers) }</g>
             <g>{ flows }</g>
             <g>{ for moved().map(outline) }</g>
             { match handlers { Some(handlers) => selector(vm, &handlers.on_select, chips), None => chips } }
@@ -56,7 +58,7 @@ pub fn counts(vm: &ViewModel, frame: &PictureFrame, handlers: Option<&Handlers>)
     html! {
         <>
             <g>{ for servers }</g>
-            <g>{ for join_button(vm, place(NEWCOMER.into()), strings::JOIN_SHORT, handlers) }</g>
+            <g>{ for join_button(vm, place(NEWCOMER.into()), "Add", handlers) }</g>
         </>
     }
 }
@@ -123,7 +125,7 @@ fn join_button(vm: &ViewModel, place: Spot, label: &str, handlers: Option<&Handl
             { lines("pen", place.at, 14, &format!("+ {label}")) }
         </g>
     };
-    Some(pressable(strings::JOIN.to_owned(), None, handlers.on_join.clone(), face))
+    Some(pressable(JOIN.to_owned(), None, handlers.on_join.clone(), face))
 }
 
 /// Makes all photos one Tab stop, in which the arrow keys select the next photo.
@@ -138,7 +140,7 @@ pub fn selector(vm: &ViewModel, on_select: &Callback<usize>, chips: Html) -> Htm
         }
     });
     html! {
-        <g class="photo-selector" role="slider" tabindex="0" aria-label={strings::SELECTOR} aria-valuemin="1"
+        <g class="photo-selector" role="slider" tabindex="0" aria-label="Key to look up" aria-valuemin="1"
             aria-valuemax={n.to_string()} aria-valuenow={(selected + 1).to_string()} aria-valuetext={strings::working(vm)}
             {onkeydown}>
             { chips }

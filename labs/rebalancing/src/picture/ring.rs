@@ -1,6 +1,7 @@
 //! The rule of consistent hashing: the ring, on which only what changes stands out.
 
 use faultline_model::partitioning::placement::ring::node_label;
+use faultline_platform::format::pluralise_large;
 use faultline_viz::hash_ring::{HashRing, Token, Walk};
 use faultline_viz::shapes::{SMALL, Tone, disc, lines, text};
 use yew::prelude::*;
@@ -8,6 +9,8 @@ use yew::prelude::*;
 use super::rule::RingRule;
 use super::view_model::ViewModel;
 use super::{CHIP, PictureFrame, Spot, strings};
+use crate::settings::SchemeKind;
+use crate::strings::picture::short_name;
 
 /// With more tokens, only those that change and the selected key's successor are named.
 const NAMED_MAX: usize = 24;
@@ -31,7 +34,7 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &PictureFrame, has_handles: 
         changed_ticks,
         keys: if vm.has_photos() { photos.collect() } else { vec![vm.lookup.hash] },
         moved: rule.moved.clone(),
-        walk: Walk { from: vm.lookup.hash, to: rule.successor.0, label: strings::hub(vm) },
+        walk: Walk { from: vm.lookup.hash, to: rule.successor.0, label: hub_lines(vm) },
     };
 
     // The wide picture has the tally in Ana's bubble.
@@ -40,10 +43,22 @@ pub fn view(vm: &ViewModel, rule: &RingRule, frame: &PictureFrame, has_handles: 
         html! { <>{ text("start pen", [8, 20], 16, figure) }{ text("start pen", [8, 35], SMALL, words) }</> }
     });
     let generated = (!vm.has_photos()).then(|| {
-        let count = lines("start soft", [8, frame.panel[1] - 18], SMALL, &strings::n_tokens(vm.kind, rule));
+        let count = lines("start soft", [8, frame.panel[1] - 18], SMALL, &n_tokens(vm.kind, rule));
         html! { <>{ disc(spot(vm.lookup.hash, rule, frame).at, 7, Tone::Lit) }{ count }</> }
     });
     html! { <>{ ring.view() }<g>{ for tally }</g><g>{ for generated }</g></> }
+}
+
+/// Returns the two lines in the centre of the ring.
+fn hub_lines(vm: &ViewModel) -> [String; 2] {
+    let hash = vm.lookup.hash;
+    [short_name(vm), if vm.has_photos() { format!("hash {hash}") } else { format!("hash {:04x}…", hash >> 48) }]
+}
+
+/// Says how many tokens the ring has, and how many of them are drawn if that is fewer.
+fn n_tokens(kind: SchemeKind, rule: &RingRule) -> String {
+    let all = pluralise_large(rule.n_tokens as u64, if kind == SchemeKind::PerNode { "shard" } else { "position" });
+    if rule.tokens.len() < rule.n_tokens { format!("{} drawn of\n{all}", rule.tokens.len()) } else { all }
 }
 
 /// Returns the place of a key's label outside the ring.
@@ -72,7 +87,7 @@ fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -
     let mut n_handles = 0;
     let named = named.into_iter().map(|(position, id)| {
         let tone = token_tone(presence(vm, id), (position, id) == rule.successor, is_sparse);
-        let handle = (has_handles && tone == Tone::New).then(|| (n_handles, strings::handle(n_handles, id)));
+        let handle = (has_handles && tone == Tone::New).then(|| (n_handles, handle_text(n_handles, id)));
         n_handles += usize::from(handle.is_some());
         Token { position, name: node_label(id), tone, handle }
     });
@@ -80,6 +95,11 @@ fn tokens(vm: &ViewModel, rule: &RingRule, is_sparse: bool, has_handles: bool) -
     let ticks =
         |wanted| others.iter().filter(|token| is_changed(token) == wanted).map(|(position, _)| *position).collect();
     DrawnTokens { named: named.collect(), changed_ticks: ticks(true), ticks: ticks(false) }
+}
+
+/// Returns the accessible name of a server's token.
+fn handle_text(index: usize, server: u16) -> String {
+    format!("Position {} of {}", index + 1, node_label(server))
 }
 
 /// Returns whether a server is present before and after the change.

@@ -272,43 +272,57 @@ impl RebalancingConfig {
 impl Config for RebalancingConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
-        row("data", strings::KEY_SET, &ChoiceSetting { lens: KEY_SET, choices: KEY_SETS, name: strings::key_set }),
+        row("data", "Keys to place", &ChoiceSetting { lens: KEY_SET, choices: KEY_SETS, name: key_set_label }),
         row(
             "scheme",
             strings::SCHEME,
             &Limited(&ChoiceSetting { lens: lens!(kind), choices: KINDS, name: strings::scheme }),
         )
         .advanced_choices(&["rendezvous", "jump"]),
-        row("n", strings::NODES, &Limited(&IntegerSetting { lens: N, min: 1, max: N_NODES_MAX, stops: NODES })),
-        row("w", strings::WEIGHTS, &Limited(&Weights)).hint(strings::WEIGHTS_HINT),
+        row("n", "Servers at the start", &Limited(&IntegerSetting { lens: N, min: 1, max: N_NODES_MAX, stops: NODES })),
+        row("w", "Server weights", &Limited(&Weights)).hint(
+            "Here, server A is n0, B is n1, and so on. With n0=2 n3=4, A holds twice as much as the others, and D four \
+             times as much. Weights go from 1 to 8.",
+        ),
         row(
             "v",
-            strings::VNODES,
+            "Virtual nodes per server",
             &Limited(&IntegerSetting { lens: lens!(vnodes), min: 1, max: VNODES_MAX as u32, stops: VNODES }),
         ),
         row(
             "shards",
-            strings::SHARDS,
+            "Shards in total",
             &Limited(&IntegerSetting { lens: lens!(shards), min: 1, max: SHARDS_MAX, stops: SHARDS }),
         ),
-        row("split", strings::SPLIT, &IntegerSetting { lens: lens!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] })
-            .hint(strings::SPLIT_HINT),
+        row(
+            "split",
+            "Split a shard above this size, in GB",
+            &IntegerSetting { lens: lens!(split_gb), min: 1, max: SPLIT_GB_MAX, stops: &[] },
+        )
+        .hint("HBase splits at 10 GB. Two adjacent shards merge if together they hold at most half of this."),
         row(
             "per",
-            strings::PER_NODE,
+            "Shards per server",
             &IntegerSetting { lens: lens!(per_node), min: 1, max: VNODES_MAX as u32, stops: VNODES },
         ),
+        row("keys", "Keys", &Limited(&IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS })),
+        row("gb", "Total data, in GB", &IntegerSetting { lens: lens!(gb), min: 1, max: GB_MAX, stops: &[] }),
         row(
-            "keys",
-            strings::KEYS,
-            &Limited(&IntegerSetting { lens: lens!(n_keys), min: 1, max: N_KEYS_MAX, stops: KEYS }),
+            "mbs",
+            "Bandwidth per server, MB/s",
+            &IntegerSetting { lens: lens!(mbs), min: 1, max: MBS_MAX, stops: &[] },
+        )
+        .hint(
+            "A server can send and receive at this rate at the same time. The busiest link decides how long \
+             rebalancing takes.",
         ),
-        row("gb", strings::GB, &IntegerSetting { lens: lens!(gb), min: 1, max: GB_MAX, stops: &[] }),
-        row("mbs", strings::MBS, &IntegerSetting { lens: lens!(mbs), min: 1, max: MBS_MAX, stops: &[] })
-            .hint(strings::MBS_HINT),
-        row("do", strings::CHANGES, &Limited(&Changes)).hint(strings::CHANGES_HINT),
-        row("pos", strings::POSITIONS, &Limited(&Positions)).hint(strings::POSITIONS_HINT),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(seed) }).advanced("more"),
+        row("do", "The changes as text", &Limited(&Changes)).hint(
+            "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; \
+             grow 1.5; shrink 2. Ana’s photos allow one add or one remove.",
+        ),
+        row("pos", "Ring positions of server E", &Limited(&Positions))
+            .hint("One free position from 0 to 59 for each virtual node. You can also drag E."),
+        row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("more"),
         row("at", strings::CHANGES_LIST, &SliderSetting { lens: AT, min: 1, max: |of| of.changes.len().max(1) as u8 }),
         row(
             "key",
@@ -326,13 +340,13 @@ impl Config for RebalancingConfig {
         ),
         row(
             "o",
-            strings::overload::INCIDENT,
-            &ChoiceSetting { lens: lens!(overload.incident), choices: INCIDENTS, name: strings::overload::incident },
+            "What goes wrong after two minutes",
+            &ChoiceSetting { lens: lens!(overload.incident), choices: INCIDENTS, name: incident_label },
         )
         .in_optional_section(),
         row(
             "on",
-            strings::overload::NODES,
+            "Servers, with ten shards each",
             &IntegerSetting {
                 lens: lens!(overload.n_nodes),
                 min: NODES_MIN as u32,
@@ -343,59 +357,78 @@ impl Config for RebalancingConfig {
         .in_optional_section(),
         row(
             "ol",
-            strings::overload::LOAD,
+            "Utilisation before the incident, %",
             &IntegerSetting { lens: lens!(overload.load_percent), min: 1, max: 100, stops: LOADS },
         )
         .in_optional_section(),
         row(
             "ox",
-            strings::overload::EXTRA,
+            "Extra load during the incident, %",
             &IntegerSetting { lens: lens!(overload.extra_percent), min: 0, max: 300, stops: EXTRAS },
         )
         .in_optional_section(),
         row(
             "om",
-            strings::overload::MINUTES,
+            "Duration of the extra load, min",
             &IntegerSetting { lens: lens!(overload.extra_min), min: 1, max: 30, stops: MINUTES },
         )
         .in_optional_section(),
         row(
             "ot",
-            strings::overload::TIMEOUT,
+            "Failure detector timeout, s",
             &IntegerSetting { lens: lens!(overload.timeout_s), min: 1, max: 60, stops: TIMEOUTS_S },
         )
         .in_optional_section(),
         row(
             "oh",
-            strings::overload::THROTTLE,
+            "Share of capacity used by a transfer, %",
             &IntegerSetting { lens: lens!(overload.throttle_percent), min: 1, max: 90, stops: THROTTLES },
         )
         .in_optional_section(),
         row(
             "os",
-            strings::overload::SHARD_MB,
+            "Size of a shard, MB",
             &IntegerSetting { lens: lens!(overload.shard_mb), min: 1, max: 60_000, stops: SIZES_MB },
         )
         .in_optional_section(),
         row(
             "oa",
-            strings::overload::AFTER,
+            "Time until the operator responds, min",
             &IntegerSetting { lens: lens!(overload.after_min), min: 0, max: 40, stops: AFTERS_MIN },
         )
         .in_optional_section(),
         row(
             "oo",
-            strings::overload::OPERATOR_ACTION,
-            &ChoiceSetting {
-                lens: lens!(overload.action),
-                choices: OPERATOR_ACTIONS,
-                name: strings::overload::operator_action,
-            },
+            "What the operator does about a slow server",
+            &ChoiceSetting { lens: lens!(overload.action), choices: OPERATOR_ACTIONS, name: operator_action },
         )
         .in_optional_section(),
     ];
 
     fingerprint_field!(trace);
+}
+
+fn key_set_label(key_set: KeySet) -> &'static str {
+    match key_set {
+        KeySet::Photos => "Ana’s 20 photos",
+        KeySet::Generated => "Generated keys",
+    }
+}
+
+fn incident_label(incident: Incident) -> &'static str {
+    match incident {
+        Incident::Hot => "Server A becomes a hot spot",
+        Incident::Surge => "The load rises on all servers",
+        Incident::Crash => "Server A crashes",
+    }
+}
+
+fn operator_action(operator_action: OperatorAction) -> &'static str {
+    match operator_action {
+        OperatorAction::Wait => "Waits",
+        OperatorAction::Shed => "Turns on load shedding",
+        OperatorAction::AddNode => "Adds a server",
+    }
 }
 
 /// A setting that has fewer valid values with the photos than with generated keys.

@@ -1,172 +1,39 @@
-//! UI strings and text report of the rebalancing lab.
+//! The words that several files of the rebalancing lab share, and its text report.
 
 pub mod picture;
 
-use faultline_lab_kit::goals::ConditionText;
 use faultline_model::partitioning::placement::formulas::ClosedForm;
 use faultline_model::partitioning::placement::rebalance::{
     Change, Cost, Load, MigrationSource, Stage, State, write_changes,
 };
 use faultline_model::partitioning::placement::ring::node_label;
-use faultline_platform::format::{
-    counted, fixed, format_thousands, nonzero_percent, pluralise_large, two_unit_duration,
-};
+use faultline_platform::format::{counted, fixed, format_thousands, nonzero_percent, pluralise_large};
 
 use super::picture::caption::photo_caption;
 use super::picture::rule::Rule;
 use super::picture::view_model::ViewModel;
 use super::run::{self, CLIENTS, RebalancingRun, SchemeResult};
-use super::settings::{KeySet, RebalancingConfig, SchemeKind};
+use super::settings::{RebalancingConfig, SchemeKind};
 use super::tabs::overload::OverloadRuns;
 
-pub const VISUALISATION: &str = "The keys that move";
 pub const SETTINGS: &str = "Story and controls";
-pub const KEY_SET: &str = "Keys to place";
-pub const POSITIONS: &str = "Ring positions of server E";
-pub const POSITIONS_HINT: &str = "One free position from 0 to 59 for each virtual node. You can also drag E.";
-pub const PHOTOS_HINT: &str = "The photos’ hashes and the ring positions were chosen for this example. Generated keys \
-    have real hashes and random positions, on up to 1,000 servers and under seven schemes.";
-pub const SERVERS: &str = "Servers";
 pub const SCHEME: &str = "Scheme";
-pub const NODES: &str = "Servers at the start";
-pub const VNODES: &str = "Virtual nodes per server";
-pub const PER_NODE: &str = "Shards per server";
-pub const SHARDS: &str = "Shards in total";
-pub const SPLIT: &str = "Split a shard above this size, in GB";
-pub const SPLIT_HINT: &str =
-    "HBase splits at 10 GB. Two adjacent shards merge if together they hold at most half of this.";
-pub const KEYS: &str = "Keys";
-pub const KEYS_TEXT: &str = "Exact number of keys";
-pub const GB: &str = "Total data, in GB";
-pub const MBS: &str = "Bandwidth per server, MB/s";
-pub const MBS_HINT: &str = "A server can send and receive at this rate at the same time. The busiest \
-    link decides how long rebalancing takes.";
-pub const WEIGHTS: &str = "Server weights";
-pub const WEIGHTS_HINT: &str = "Here, server A is n0, B is n1, and so on. With n0=2 n3=4, A holds twice as much as the others, and D four times as much. Weights go from 1 to 8.";
-pub const SEED: &str = "Seed";
 pub const MORE: &str = "Keys, data and bandwidth";
-
 pub const ACTIONS: &str = "Change the cluster";
-pub const ADD: &str = "Add a server";
 pub const NODE: &str = "Server";
-pub const REMOVE: &str = "Remove";
-pub const FAIL: &str = "Crash";
-pub const GROW: &str = "Double the data";
-pub const CHANGES: &str = "The changes as text";
-pub const CHANGES_HINT: &str = "Here, server A is n0, B is n1, and so on. You can write: add; add 3; add weight 2; remove n2; fail n0; grow 1.5; shrink 2. Ana’s photos allow one add or one remove.";
 pub const KEY: &str = "Find a key";
-pub const ASKING: &str = "The result stays hidden until you have made your prediction.";
 pub const CHANGES_LIST: &str = "Change to show";
-
 pub const COMPARED: &str = "The same change under every scheme";
-pub const MOVED: &str = "Keys that move";
-pub const FULLEST: &str = "Fullest server";
-pub const TIME: &str = "Time";
-pub const BAR_HINT: &str = "The mark on each bar is the minimum that must move if the servers start and end with their \
-    fair shares. A scheme can move less only where the shares are uneven. The fullest server is shown as a multiple of its \
-    fair share.";
-
-pub const RUNNING: &str = "Placing the keys …";
-pub const STOPPED: &str = "Stopped. The picture still shows the previous settings.";
-pub const STOP: &str = "Stop";
-pub const RESUME: &str = "Continue";
-
 pub const METRICS: &str = "Your cluster and the formulae";
-pub const METRICS_HEAD: [&str; 7] = [
-    "Scheme",
-    "Keys that move",
-    "Expected share",
-    "Moved between old servers",
-    "Coefficient of variation",
-    "Expected variation",
-    "Cost of a lookup",
-];
 pub const CLIENTS_TITLE: &str = "Sticky sessions: do clients keep their server?";
-pub const CLIENTS_HEAD: [&str; 3] = ["Client", "Hash mod N", "Consistent hashing"];
-pub const FLOWS: &str = "Transfers between servers";
-pub const FLOWS_HEAD: [&str; 3] = ["From", "To", "Keys"];
 pub const LOADS: &str = "Keys per server, before and after";
-pub const LOADS_HEAD: [&str; 5] = ["Server", "Keys before", "Keys after", "Sends", "Receives"];
 /// Maximum number of nodes listed.
 pub const LOADS_MAX: usize = 32;
 pub const NOTHING_CHANGES: &str = "Nothing has changed yet. Add a server.";
 pub const NONE: &str = "–";
-pub const BACKUP: &str = "a backup";
-pub const SCHEME_COLUMN: &str = "Scheme";
-pub const METRICS_HINT: &str = "A formula gives the mean over all possible ring positions and keys. This \
-    cluster is only one case, so it can differ, especially with few keys. The coefficient of variation \
-    measures how uneven the servers are. With N servers, it is √((N − 1)/(NV + 1)) on a ring with V virtual nodes \
-    each, and √((N − 1)/keys) if each key is placed independently.";
-
-pub const SAMPLING: &str =
-    "This appears shortly after you change the settings. It needs at least one change to the cluster.";
 pub const MOVED_CURVE: &str = "How much moves when a server joins";
-pub const MOVED_CURVE_DESCRIPTION: &str = "The share of keys that move when one server joins, against the number of \
-    servers. In a large cluster, hash mod N moves nearly all keys, and a ring moves very few.";
-pub const MOVED_X: &str = "Servers before";
-pub const MOVED_Y: &str = "Keys that move, %";
-pub const MOD_SAMPLED: &str = "Hash mod N, sampled";
-pub const MOD_CLOSED: &str = "N/(N + 1)";
-pub const RING_SAMPLED: &str = "Ring, sampled";
-pub const RING_CLOSED: &str = "1/(N + 1)";
-pub const CURVE_HINT: &str = "The sampled line is the mean of 40 clusters with different ring positions \
-    and keys. The band is its 95 % confidence interval.";
 pub const EVEN_CURVE: &str = "How evenly a ring spreads the keys";
-pub const EVEN_X: &str = "Virtual nodes per server";
-pub const EVEN_Y: &str = "Coefficient of variation";
-pub const EVEN_SAMPLED: &str = "Sampled, with 10,000 keys";
-pub const EVEN_CLOSED: &str = "√((N − 1)/(NV + 1)), plus sampling noise";
 pub const TOKENS: &str = "The effect of virtual nodes";
-pub const TOKENS_HEAD: [&str; 5] = [
-    "Virtual nodes per server",
-    "Keys that move",
-    "Fullest server",
-    "Coefficient of variation",
-    "Senders to receivers",
-];
-pub const TOKENS_HINT: &str = "These rings have random positions and up to 10,000 generated keys. With one position \
-    (token) per server, chance decides how much of the ring \
-    each server gets. A new server takes keys only from its successor, and a failed server leaves all its keys \
-    to its successor. That is why databases give each server many virtual nodes, or use a table of shards.";
-
-/// Describes the load-balance chart for screen readers.
-pub fn balance_description(n_nodes: u16, first: f64) -> String {
-    format!(
-        "The coefficient of variation of the loads of {n_nodes} servers on a ring, by virtual nodes per server. It is {} with one, and falls with the square root of their number.",
-        fixed(first, 3)
-    )
-}
-
-/// Returns the hint below the load-balance chart.
-pub fn balance_hint(n_nodes: u16, largest: f64) -> String {
-    format!(
-        "These are {n_nodes} servers. With one position each, the fullest has {} times its fair share on average: 1 + 1/2 + … + 1/{n_nodes}.",
-        fixed(largest, 2)
-    )
-}
-
-/// Formats how many nodes send keys and how many receive them during a change.
-pub fn senders_and_receivers(stage: &Stage) -> String {
-    let count = |metric: fn(&Load) -> u32| stage.loads.iter().filter(|load| metric(load) > 0).count();
-    let from = count(|load| load.n_sent);
-    let to = count(|load| load.n_received);
-    match stage.n_flows {
-        0 => "none".to_owned(),
-        _ => format!("{from} to {to}"),
-    }
-}
-
-pub fn key_set(key_set: KeySet) -> &'static str {
-    match key_set {
-        KeySet::Photos => "Ana’s 20 photos",
-        KeySet::Generated => "Generated keys",
-    }
-}
-
-/// Returns the names of the photos' changes: none, E joins, and `leaving` leaves.
-pub fn photo_changes(leaving: u16) -> [String; 3] {
-    ["A to D".to_owned(), "E joins".to_owned(), format!("{} leaves", node_label(leaving))]
-}
 
 /// Returns the name of a partitioning scheme.
 pub fn scheme(kind: SchemeKind) -> &'static str {
@@ -188,15 +55,6 @@ pub fn scheme_short(kind: SchemeKind) -> &'static str {
         SchemeKind::Ring => "Ring",
         SchemeKind::Rendezvous => "Rendezvous",
         kind => scheme(kind),
-    }
-}
-
-/// Explains why a scheme has no parameter.
-pub fn no_setting(kind: SchemeKind) -> &'static str {
-    match kind {
-        SchemeKind::ModN => "The remainder of hash ÷ N picks the server.",
-        SchemeKind::Rendezvous => "Each server gets a score for the key, and the highest score wins.",
-        _ => "The hash gives the server’s number, so only the last server can leave.",
     }
 }
 
@@ -222,39 +80,6 @@ pub fn format_factor(permille: u32) -> String {
 /// Formats a coefficient of variation given in millionths.
 pub fn cv(ppm: u32) -> String {
     fixed(f64::from(ppm) / 1_000_000.0, 3)
-}
-
-/// Formats the share of keys that a scheme moves, or says that it does not support the change.
-pub fn moved_short(result: &SchemeResult, at: usize) -> String {
-    match (result.stage(at), &result.outcome) {
-        (Some((_, stage, _)), _) => nonzero_percent(stage.moved_ppm(), 1),
-        (None, Err(_)) => "not possible".to_owned(),
-        (None, Ok(_)) => NONE.to_owned(),
-    }
-}
-
-/// Formats the load of the fullest node relative to its fair share. Omits it if the scheme placed fewer keys than the
-/// others, since sampling noise alone would then skew the comparison.
-pub fn fullest_short(config: &RebalancingConfig, result: &SchemeResult, at: usize) -> String {
-    match result.stage(at) {
-        None => NONE.to_owned(),
-        Some(_) if result.n_keys < config.n_keys => "not compared".to_owned(),
-        Some((_, _, after)) => format_factor(after.balance.max_permille),
-    }
-}
-
-/// Explains why a scheme's fullest node is not compared. Returns `None` if all schemes placed all keys.
-pub fn fewer_keys(config: &RebalancingConfig, run: &RebalancingRun) -> Option<String> {
-    let result = run.results.iter().find(|result| result.outcome.is_ok() && result.n_keys < config.n_keys)?;
-    Some(format!(
-        "{} needs a score for each key on each server, so only {} keys are placed here. With so few keys, chance makes the servers less even than under the other schemes.",
-        scheme(result.kind),
-        format_thousands(result.n_keys.into())
-    ))
-}
-
-pub fn time_short(result: &SchemeResult, at: usize) -> String {
-    result.stage(at).map_or_else(|| NONE.to_owned(), |(_, stage, _)| two_unit_duration(stage.duration))
 }
 
 /// Formats the share of keys that move between nodes that exist both before and after the change.
@@ -330,14 +155,6 @@ pub fn explain_owner(vm: &ViewModel) -> String {
     format!("{name} (hash {:08x} …): {reason}, so it {result}.", hash >> 32)
 }
 
-/// Returns the hint above the list of nodes, which says whether the list is truncated.
-pub fn loads_hint(stage: &Stage) -> String {
-    let n = stage.loads.len();
-    let left_out =
-        if n > LOADS_MAX { format!("These are the first {LOADS_MAX} of {n} servers. ") } else { String::new() };
-    format!("{left_out}{}", migration_source(stage.migration_source))
-}
-
 /// Returns the hint above the list of transfers, which says whether the list is truncated.
 pub fn flows_hint(stage: &Stage) -> String {
     let n = stage.n_flows;
@@ -362,14 +179,6 @@ pub fn lookup_cost(config: &RebalancingConfig, kind: SchemeKind, state: &State) 
     };
     let s = if hashes == "1" { "hash" } else { "hashes" };
     format!("{hashes} {s}{compared}, a table of {}", counted(cost.n_entries.into(), "entry", "entries"))
-}
-
-/// Says how many of the example clients change servers under hash mod N and under consistent hashing.
-pub fn clients([by_mod, by_ring]: [usize; 2]) -> String {
-    format!(
-        "Hash mod N reassigns {by_mod} of 10 clients, and consistent hashing reassigns {by_ring}. A reassigned client \
-         loses its session."
-    )
 }
 
 /// Formats a client's server before and after the change.
@@ -522,99 +331,14 @@ fn report_clients(n_moved: [usize; 2]) -> String {
     )
 }
 
-// --- Challenge conditions
-
-pub fn goal_scheme(kind: SchemeKind) -> String {
-    format!("Scheme: {}{}", scheme(kind), if kind == SchemeKind::Ring { " (a ring)" } else { "" })
-}
-
-pub fn goal_keys(max: &str, now: u32) -> ConditionText {
-    ConditionText::now(format!("No server holds more than {max} keys"), format_thousands(now.into()))
-}
-
-pub fn goal_moved_keys(max: &str, now: u64) -> ConditionText {
-    ConditionText::now(format!("At most {max} keys move"), format_thousands(now))
-}
-
-pub fn goal_nodes(n: &str, now: usize) -> ConditionText {
-    ConditionText::now(format!("At least {n} servers at the end"), now)
-}
-
-pub fn goal_moved(max: &str, now: &str) -> ConditionText {
-    let wanted = format!("No change moves more than {max}\u{a0}% of the keys");
-    ConditionText::now(wanted, format!("{now}\u{a0}%"))
-}
-
-pub fn goal_fullest(max: &str, now: &str) -> ConditionText {
-    let wanted = format!("At the end, the fullest server has at most {max} × its fair share");
-    ConditionText::now(wanted, format!("{now}\u{a0}×"))
-}
-
-pub fn goal_duration(max: &str, now: &str) -> ConditionText {
-    ConditionText::now(format!("No change takes longer than {max}"), now)
-}
-
-pub fn goal_table(max: &str, now: &str) -> ConditionText {
-    ConditionText::now(format!("The lookup table has at most {max} entries"), now)
-}
-
-pub fn goal_gone(node: u16) -> String {
-    format!("Server {} is gone at the end", node_label(node))
-}
-
-pub fn goal_mbs(max: &str) -> String {
-    format!("At most {max}\u{a0}MB/s per server")
-}
-
-pub fn goal_gb(min: &str) -> String {
-    format!("At least {min}\u{a0}GB at the start")
-}
-
 /// UI strings of the overload figure.
 pub mod overload {
-    use faultline_model::partitioning::placement::overload::{
-        Incident, OperatorAction, OverloadOutcome, RebalancingMode,
-    };
+    use faultline_model::partitioning::placement::overload::{OverloadOutcome, RebalancingMode};
     use faultline_platform::format::{format_thousands, percent_from_permille, pluralise};
 
     use crate::tabs::overload::{MODES, OverloadRuns};
 
     pub const TITLE: &str = "Automatic or manual rebalancing?";
-    pub const INCIDENT: &str = "What goes wrong after two minutes";
-    pub const LOAD: &str = "Utilisation before the incident, %";
-    pub const EXTRA: &str = "Extra load during the incident, %";
-    pub const THROTTLE: &str = "Share of capacity used by a transfer, %";
-    pub const TIMEOUT: &str = "Failure detector timeout, s";
-    pub const AFTER: &str = "Time until the operator responds, min";
-    pub const OPERATOR_ACTION: &str = "What the operator does about a slow server";
-    pub const NODES: &str = "Servers, with ten shards each";
-    pub const MINUTES: &str = "Duration of the extra load, min";
-    pub const SHARD_MB: &str = "Size of a shard, MB";
-    pub const TIME: &str = "Time, min";
-    pub const FAILING: &str = "Failed requests, %";
-
-    pub fn incident(incident: Incident) -> &'static str {
-        match incident {
-            Incident::Hot => "Server A becomes a hot spot",
-            Incident::Surge => "The load rises on all servers",
-            Incident::Crash => "Server A crashes",
-        }
-    }
-
-    pub fn operator_action(operator_action: OperatorAction) -> &'static str {
-        match operator_action {
-            OperatorAction::Wait => "Waits",
-            OperatorAction::Shed => "Turns on load shedding",
-            OperatorAction::AddNode => "Adds a server",
-        }
-    }
-
-    pub fn mode(mode: RebalancingMode) -> &'static str {
-        match mode {
-            RebalancingMode::Cluster => "Automatic",
-            RebalancingMode::Human => "Manual",
-        }
-    }
 
     /// Compares the failure rates under automatic and manual rebalancing.
     pub fn description(runs: &OverloadRuns) -> String {

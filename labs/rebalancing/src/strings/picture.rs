@@ -1,24 +1,12 @@
 //! The words in the picture, and its text alternative.
 
 use faultline_model::partitioning::placement::ring::node_label;
-use faultline_platform::format::{fixed, format_thousands, nonzero_percent, pluralise_large};
+use faultline_platform::format::{format_thousands, nonzero_percent, pluralise_large};
 
 use super::super::settings::SchemeKind;
-use crate::picture::rule::{RingRule, Rule, SHARD_WIDTH};
+use crate::picture::rule::{Rule, SHARD_WIDTH};
 use crate::picture::view_model::{Server, Tally, ViewModel};
 
-pub const ANA: &str = "Ana";
-pub const FAIR_SHARE: &str = "fair share";
-pub const KEY_HASH: &str = "a key’s hash";
-pub const KEYS: &str = "keys";
-pub const STAYED: &str = "stayed";
-pub const WAS_HERE: &str = "was here";
-pub const MOVED: &str = "moved";
-pub const JOIN: &str = "Add server E";
-pub const JOIN_SHORT: &str = "Add";
-pub const SELECTOR: &str = "Key to look up";
-pub const COLUMNS: &str = "one column for each server";
-pub const PERCENT_SQUARES: &str = "Each square is 1\u{a0}% of the keys. Filled ones move.";
 /// Maximum number of characters of a key's name that fit the picture.
 const NAME_MAX: usize = 11;
 /// Maximum number of servers that the text alternative lists.
@@ -49,23 +37,6 @@ pub fn short_tally(vm: &ViewModel) -> Option<[String; 2]> {
     Some([figure, words.to_owned()])
 }
 
-pub fn fair_share(vm: &ViewModel) -> String {
-    let share = vm.fair_share();
-    let [_, n] = vm.n_servers();
-    let is_whole = share.fract() == 0.0;
-    let rounded = if is_whole || share >= 100.0 { format_thousands(share.round() as u64) } else { fixed(share, 1) };
-
-    if vm.has_photos() {
-        format!("{} ÷ {n} {} {rounded}", vm.n_keys, if is_whole { '=' } else { '≈' })
-    } else if vm.is_hidden() {
-        "?".to_owned()
-    } else if vm.servers.iter().any(|server| server.node.weight > 1) {
-        "by weight".to_owned()
-    } else {
-        rounded
-    }
-}
-
 /// Returns a server's number of keys after the change.
 pub fn count(vm: &ViewModel, server: &Server) -> String {
     if server.has_left() {
@@ -87,25 +58,6 @@ pub fn fullest(vm: &ViewModel) -> String {
     match loads.max() {
         Some((n, id)) => format!("Most keys: {} on {}", format_thousands(n.into()), node_label(id)),
         None => format!("Keys per server: {}", unknown(vm)),
-    }
-}
-
-/// Returns the heading of a rule without a ring. Each of its boxes stands for up to `per_box` shards.
-pub fn rule(vm: &ViewModel, per_box: u32) -> String {
-    match (&vm.rule, vm.kind) {
-        (Some(Rule::Remainders(slots)), _) => format!("Hashes 0 to 59 are dealt to {} servers in turn", slots.len()),
-        (Some(Rule::ShardTable(owners)), _) => format!("{} fixed shards. A key never changes its shard", owners.len()),
-        (Some(Rule::Shards(loads)), _) => {
-            let shards = pluralise_large(loads.iter().map(|load| u64::from(load.n_held())).sum(), "shard");
-            match per_box {
-                1 => format!("{shards}. Only whole shards move"),
-                n => format!("{shards}. Each box stands for up to {n}"),
-            }
-        }
-        (_, SchemeKind::ModN) => "The remainder of the hash picks the server".to_owned(),
-        (_, SchemeKind::Jump) => "The hash jumps to a numbered bucket".to_owned(),
-        (_, SchemeKind::Rendezvous) => "The server with the highest score gets the key".to_owned(),
-        (_, kind) => super::scheme(kind).to_owned(),
     }
 }
 
@@ -145,39 +97,9 @@ pub fn short_name(vm: &ViewModel) -> String {
     }
 }
 
-/// Returns the two lines in the centre of the ring.
-pub fn hub(vm: &ViewModel) -> [String; 2] {
-    let hash = vm.lookup.hash;
-    [short_name(vm), if vm.has_photos() { format!("hash {hash}") } else { format!("hash {:04x}…", hash >> 48) }]
-}
-
-/// Says how many tokens the ring has, and how many of them are drawn if that is fewer.
-pub fn n_tokens(kind: SchemeKind, rule: &RingRule) -> String {
-    let all = pluralise_large(rule.n_tokens as u64, if kind == SchemeKind::PerNode { "shard" } else { "position" });
-    if rule.tokens.len() < rule.n_tokens { format!("{} drawn of\n{all}", rule.tokens.len()) } else { all }
-}
-
-/// Returns the accessible name of a server's token.
-pub fn handle(index: usize, server: u16) -> String {
-    format!("Position {} of {}", index + 1, node_label(server))
-}
-
 /// Formats the hashes of one of the photos' shards: `40–44`.
 pub fn shard_range(shard: u16) -> String {
     format!("{}–{}", shard * SHARD_WIDTH, (shard + 1) * SHARD_WIDTH - 1)
-}
-
-/// Formats the remainders or buckets that lead to a server.
-pub fn slots(kind: SchemeKind, slots: &[u16], server: u16) -> String {
-    let noun = if kind == SchemeKind::ModN { "remainder" } else { "bucket" };
-    match (slots.iter().position(|id| *id == server), slots.iter().rposition(|id| *id == server)) {
-        (Some(first), Some(last)) if first < last => format!("{noun}s {first} to {last}"),
-        (first, _) => first.map(|first| format!("{noun} {first}")).unwrap_or_default(),
-    }
-}
-
-pub fn score(thousandths: u32) -> String {
-    format!("score 0.{thousandths:03}")
 }
 
 /// Returns the picture's text alternative.

@@ -48,7 +48,7 @@ pub fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Chart {
             let percent = f64::from(failed.iter().sum::<u32>()) * 100.0 / f64::from(n_requests.max(1));
             ((at * POINT_S) as f64 / 60.0, percent)
         });
-        Series { name: strings::mode(*mode).to_owned(), points: points.collect(), band: Vec::new() }
+        Series { name: mode_label(*mode).to_owned(), points: points.collect(), band: Vec::new() }
     });
     let series: Vec<Series> = series.collect();
     let highest = series.iter().flat_map(|series| &series.points).fold(0.0, |most: f64, (_, y)| most.max(*y));
@@ -57,11 +57,18 @@ pub fn failure_chart(runs: &OverloadRuns, is_narrow: bool) -> Chart {
     let axis = |label: &str, to, decimals| Axis { label: label.to_owned(), from: 0.0, to, is_log: false, decimals };
     Chart {
         description: strings::description(runs),
-        x: axis(strings::TIME, f64::from(DURATION_S) / 60.0, 1),
-        y: axis(strings::FAILING, to, 1),
+        x: axis("Time, min", f64::from(DURATION_S) / 60.0, 1),
+        y: axis("Failed requests, %", to, 1),
         series,
         markers: Vec::new(),
         cursor: None,
         is_narrow,
+    }
+}
+
+fn mode_label(mode: RebalancingMode) -> &'static str {
+    match mode {
+        RebalancingMode::Cluster => "Automatic",
+        RebalancingMode::Human => "Manual",
     }
 }

@@ -36,12 +36,17 @@ pub fn change_switch(session: &RebalancingSession) -> Html {
     let config = &session.config;
     let leaving = if let [Change::Remove(id)] = config.changes[..] { id } else { 1 };
     let changes = [&[][..], &[photos::JOIN], &[Change::Remove(leaving)]].map(write_changes);
-    let names = strings::photo_changes(leaving);
+    let names = photo_changes(leaving);
     let changes: Vec<(&str, &str)> =
         changes.iter().zip(&names).map(|(value, name)| (value.as_str(), name.as_str())).collect();
 
-    let switch = setting_switch(session, ["do", strings::SERVERS], &changes, &write_changes(&config.changes));
+    let switch = setting_switch(session, ["do", "Servers"], &changes, &write_changes(&config.changes));
     html! { <div class="deeds">{ switch }</div> }
+}
+
+/// Returns the names of the photos' changes: none, E joins, and `leaving` leaves.
+fn photo_changes(leaving: u16) -> [String; 3] {
+    ["A to D".to_owned(), "E joins".to_owned(), format!("{} leaves", node_label(leaving))]
 }
 
 pub fn vnodes_slider(session: &RebalancingSession) -> Html {
@@ -65,10 +70,22 @@ fn scheme_parameter(session: &RebalancingSession) -> Html {
         SchemeKind::Fixed => field(session, "shards"),
         SchemeKind::Dynamic => field(session, "split"),
         kind @ (SchemeKind::ModN | SchemeKind::Rendezvous | SchemeKind::Jump) => {
-            html! { <p class="hint">{ strings::no_setting(kind) }</p> }
+            html! { <p class="hint">{ no_setting(kind) }</p> }
         }
     }
 }
+
+/// Explains why a scheme has no parameter.
+fn no_setting(kind: SchemeKind) -> &'static str {
+    match kind {
+        SchemeKind::ModN => "The remainder of hash ÷ N picks the server.",
+        SchemeKind::Rendezvous => "Each server gets a score for the key, and the highest score wins.",
+        _ => "The hash gives the server’s number, so only the last server can leave.",
+    }
+}
+
+const PHOTOS_HINT: &str = "The photos’ hashes and the ring positions were chosen for this example. \
+    Generated keys have real hashes and random positions, on up to 1,000 servers and under seven schemes.";
 
 /// Renders the remaining settings: the keys, the changes, data volume, bandwidth and node weights.
 pub fn more(session: &RebalancingSession) -> Html {
@@ -76,7 +93,7 @@ pub fn more(session: &RebalancingSession) -> Html {
         return html! {
             <div class="fields">
                 { field(session, "data") }
-                <div key="hint">{ hint(strings::PHOTOS_HINT) }</div>
+                <div key="hint">{ hint(PHOTOS_HINT) }</div>
                 { field(session, "do") }
                 { for session.config.has_newcomer().then(|| field(session, "pos")) }
             </div>
@@ -95,6 +112,8 @@ pub fn more(session: &RebalancingSession) -> Html {
     }
 }
 
+const KEYS_TEXT: &str = "Exact number of keys";
+
 /// Renders a text field for the number of keys, since the slider only offers some values.
 fn keys_text(session: &RebalancingSession) -> Html {
     let parse = |text: &str| parse_integer(text, 1, N_KEYS_MAX);
@@ -108,7 +127,7 @@ fn keys_text(session: &RebalancingSession) -> Html {
         })
     };
     let value = session.config.n_keys.to_string();
-    html! { <TextField id="keys-text" label={strings::KEYS_TEXT} {value} {validate} {on_input} quantity={Quantity::Integer} /> }
+    html! { <TextField id="keys-text" label={KEYS_TEXT} {value} {validate} {on_input} quantity={Quantity::Integer} /> }
 }
 
 /// Renders the selector for the node to remove or fail.
@@ -134,12 +153,12 @@ pub fn action_menu(session: &RebalancingSession) -> Html {
 
     html! {
         <div class="deeds whole-row" data-setting="do" role="group" aria-label={strings::ACTIONS}>
-            { action_button(session, strings::ADD, Change::Add { n: 1, weight: 1 }, can_add) }
-            { action_button(session, strings::GROW, Change::Grow { factor_tenths: 20 }, can_add) }
+            { action_button(session, "Add a server", Change::Add { n: 1, weight: 1 }, can_add) }
+            { action_button(session, "Double the data", Change::Grow { factor_tenths: 20 }, can_add) }
             <span class="on-server">
                 { node_choice(session, &remaining) }
-                { action_button(session, strings::REMOVE, Change::Remove(node), can_leave) }
-                { action_button(session, strings::FAIL, Change::Fail(node), can_leave) }
+                { action_button(session, "Remove", Change::Remove(node), can_leave) }
+                { action_button(session, "Crash", Change::Fail(node), can_leave) }
             </span>
         </div>
     }

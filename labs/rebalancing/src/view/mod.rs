@@ -30,10 +30,10 @@ use super::tabs::{self, RebalancingTabProps};
 
 /// UI strings of the progress bar.
 const JOB_STRINGS: jobs::ProgressStrings = jobs::ProgressStrings {
-    running: strings::RUNNING,
-    stopped: strings::STOPPED,
-    stop: strings::STOP,
-    resume: strings::RESUME,
+    running: "Placing the keys …",
+    stopped: "Stopped. The picture still shows the previous settings.",
+    stop: "Stop",
+    resume: "Continue",
 };
 
 type RebalancingSession = Session<RebalancingConfig>;
@@ -74,7 +74,7 @@ pub fn RebalancingLab() -> Html {
 
     let page = PageSlots {
         class: "rebalancing",
-        aria_labels: [strings::VISUALISATION, strings::SETTINGS],
+        aria_labels: ["The keys that move", strings::SETTINGS],
         progress: jobs::progress_bar(&job.progress, &JOB_STRINGS),
         ..PageSlots::default()
     };

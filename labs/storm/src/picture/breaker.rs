@@ -1,6 +1,8 @@
 //! The circuit breaker: a switch on the wire, with its state above it and what it is counting below.
 
-use faultline_model::topics::retry_storm::breaker::{State, Window};
+use faultline_model::topics::retry_storm::FailureCount;
+use faultline_model::topics::retry_storm::breaker::{Defaults, State, Window};
+use faultline_model::units::tick::Tick;
 use faultline_viz::shapes::{SMALL, Tone, chip, disc, lines, rect, rounded_rect, stroke, text};
 use yew::prelude::*;
 
@@ -63,7 +65,7 @@ fn failures(geometry: &Geometry, view: &BreakerView) -> Html {
     let Geometry { wire_y, switch: [hinge, contact], .. } = *geometry;
     let middle = hinge.midpoint(contact) - geometry.pick(0, 6);
     if view.rules.window != Window::Consecutive {
-        return lines("soft", [middle, wire_y + 35], SMALL, &strings::failure_count(view));
+        return lines("soft", [middle, wire_y + 35], SMALL, &failure_count(view));
     }
     let n_dots = view.rules.n_min as i32;
     let n_failed = view.count.n_failed as i32;
@@ -71,7 +73,18 @@ fn failures(geometry: &Geometry, view: &BreakerView) -> Html {
         let tone = if nth < n_failed { Tone::Red } else { Tone::Plain };
         disc([middle + 12 * nth - 6 * (n_dots - 1), wire_y + 27], 4, tone)
     };
-    html! { <>{ for (0..n_dots).map(dot) }{ text("soft", [middle, wire_y + 46], SMALL, strings::FAILURES) }</> }
+    html! { <>{ for (0..n_dots).map(dot) }{ text("soft", [middle, wire_y + 46], SMALL, "failures") }</> }
+}
+
+/// Returns two lines: what a breaker with a window has counted, and what it needs to open.
+fn failure_count(breaker: &BreakerView) -> String {
+    let FailureCount { n_calls, n_failed, .. } = breaker.count;
+    let Defaults { n_min, failed_percent, .. } = breaker.rules;
+    if breaker.lacks_calls() {
+        format!("{n_failed} of {n_calls} failed\nneeds {n_min} calls")
+    } else {
+        format!("{}\u{a0}% failed\nopens at {failed_percent}\u{a0}%", n_failed * 100 / n_calls.max(1))
+    }
 }
 
 /// Renders the time for which the breaker stays open.
@@ -84,12 +97,20 @@ fn countdown(geometry: &Geometry, view: &BreakerView) -> Html {
         <>
             { rect(Tone::Well, corner, [width, 6]) }
             { rect(Tone::Solid, corner, [width_left, 6]) }
-            { text("soft", [corner[0] + width / 2, wire_y + 40], SMALL, strings::time_left(view.time_left)) }
+            { text("soft", [corner[0] + width / 2, wire_y + 40], SMALL, time_left(view.time_left)) }
         </>
     }
 }
 
+fn time_left(time: Tick) -> String {
+    format!("{}\u{a0}s left", time.0.div_ceil(Tick::SECOND.0))
+}
+
 fn trials(geometry: &Geometry, view: &BreakerView) -> Html {
     let Geometry { wire_y, switch: [hinge, contact], font_size, .. } = *geometry;
-    lines("pen", [hinge.midpoint(contact) + 10, wire_y + 29], font_size, &strings::trials(view.rules.n_trials))
+    lines("pen", [hinge.midpoint(contact) + 10, wire_y + 29], font_size, &trials_text(view.rules.n_trials))
+}
+
+fn trials_text(n: u32) -> String {
+    format!("{n} trial\n{}", if n == 1 { "request" } else { "requests" })
 }

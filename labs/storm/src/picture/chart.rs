@@ -69,14 +69,14 @@ fn drawing(Curves { answered_area, missing, sent, answered, notes, .. }: &Curves
 
 fn legend(geometry: &Geometry, has_capacity: bool) -> Html {
     let y = geometry.band_top + 15;
-    let lines = [("answered", strings::IN_TIME), ("sent", strings::SENT), ("capacity", strings::CAPACITY_LINE)];
+    let lines = [("answered", strings::IN_TIME), ("sent", "all attempts"), ("capacity", "capacity")];
     let entry = |(x, (class, name)): (i32, (&'static str, &'static str))| {
         html! { <>{ path(class, format!("M{x} {}h19", y - 4)) }{ text("start soft", [x + 24, y], SMALL, name) }</> }
     };
     let places = geometry.pick([160, 260, 380], [82, 168, 272]);
     html! {
         <g>
-            { text("start soft", [8, y], SMALL, geometry.pick(strings::PER_SECOND, strings::PER_SECOND_NARROW)) }
+            { text("start soft", [8, y], SMALL, geometry.pick("Requests per second", "Requests/s")) }
             { for places.into_iter().zip(lines).take(2 + usize::from(has_capacity)).map(entry) }
         </g>
     }

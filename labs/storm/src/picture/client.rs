@@ -9,7 +9,6 @@ use super::Picture;
 use super::geometry::Geometry;
 use super::view_model::{Snapshot, UserResult};
 use crate::settings::presses::Press;
-use crate::strings;
 
 /// The height of the page, and how much of it is above the wire.
 const PAGE_HEIGHT: i32 = 78;
@@ -40,9 +39,19 @@ pub fn page(geometry: &Geometry, result: UserResult) -> Html {
             { ana(geometry, mood) }
             { rounded_rect(tone, [left, top], [width, PAGE_HEIGHT], 6) }
             { stroke("thin", format!("M{left} {}h{width}M{} {}h1m4 0h1m4 0h1", top + 12, left + 8, top + 6), tone) }
-            { text(class, [x, wire_y - 6], font_size, strings::page_title(result)) }
+            { text(class, [x, wire_y - 6], font_size, page_title(result)) }
             <g>{ content }</g>
         </g>
+    }
+}
+
+fn page_title(result: UserResult) -> &'static str {
+    match result {
+        UserResult::Answered => "For you",
+        UserResult::TimedOut => "Timeout",
+        UserResult::FailedFast => "Error",
+        UserResult::Fallback => "Best sellers",
+        UserResult::Waiting => "Loading …",
     }
 }
 
@@ -52,7 +61,7 @@ fn ana(geometry: &Geometry, mood: Expression) -> Html {
     if is_narrow {
         return avatar(0, [left.midpoint(right), 21], "0.42", mood);
     }
-    html! { <>{ avatar(0, [38, wire_y - 2], "0.76", mood) }{ text("", [38, wire_y + 47], SMALL, strings::ANA) }</> }
+    html! { <>{ avatar(0, [38, wire_y - 2], "0.76", mood) }{ text("", [38, wire_y + 47], SMALL, "Ana") }</> }
 }
 
 /// Renders one of the page's products: a favourite, a best seller with its rank, or an empty place.
@@ -79,11 +88,11 @@ pub fn detour(picture: &Picture, snapshot: &Snapshot) -> Html {
     };
     let station = if snapshot.has_fallback {
         let tone = if is_used { Tone::Lit } else { Tone::Ghost };
-        Some(button(Press::FallbackOff, strings::REMOVE_FALLBACK, tone, strings::FALLBACK_CHIP))
+        Some(button(Press::FallbackOff, "Remove the fallback", tone, "Fallback:\nbest sellers"))
     } else if picture.offers_fallback {
-        Some(button(Press::FallbackOn, strings::ADD_FALLBACK, Tone::New, strings::ADD_FALLBACK_CHIP))
+        Some(button(Press::FallbackOn, "Add a fallback", Tone::New, "Add a\nfallback"))
     } else {
-        snapshot.is_blocked().then(|| chip([hinge, fallback_y], [72, 24], Tone::Bad, 13, strings::FAIL_FAST))
+        snapshot.is_blocked().then(|| chip([hinge, fallback_y], [72, 24], Tone::Bad, 13, "fail fast"))
     };
     html! {
         <g class="storm-detour">

@@ -178,15 +178,19 @@ fn goodput(run: &Run, span: [Tick; 2]) -> usize {
     slots.iter().map(|slot| slot.n_answered as usize).sum::<usize>() * SLOTS_IN_SECOND / slots.len().max(1)
 }
 
+const OVERLOADED: &str = "overloaded";
+const NO_ANSWERS: &str = "no goodput";
+const FEWER_ANSWERS: &str = "reduced goodput";
+
 /// Names what the service achieves from the end of the incident until `until`, while many requests fail.
 fn shortfall(run: &Run, until: Tick) -> &'static str {
     let settings = run.settings();
     let goodput = goodput(run, [settings.incident_end(), until]);
     match goodput * 100 / settings.capacity_per_s as usize {
-        90.. if !run.has_capacity() => strings::OVERLOADED,
-        90.. => strings::AT_CAPACITY,
-        _ if goodput * 100 <= settings.arrival_rate as usize * 2 => strings::NO_ANSWERS,
-        _ => strings::FEWER_ANSWERS,
+        90.. if !run.has_capacity() => OVERLOADED,
+        90.. => "at capacity",
+        _ if goodput * 100 <= settings.arrival_rate as usize * 2 => NO_ANSWERS,
+        _ => FEWER_ANSWERS,
     }
 }
 
@@ -212,11 +216,11 @@ fn notes(run: &Run, axis: [i32; 2], y: i32) -> Vec<Note> {
     // At least 80 % of the requests.
     let answers_most = goodput(run, before) * 10 >= settings.arrival_rate as usize * 8;
     if run.sheds_when_healthy() && run.outcome.recovery == Recovery::StillDown {
-        put(strings::FEWER_ANSWERS, before, News::Bad);
+        put(FEWER_ANSWERS, before, News::Bad);
     } else if run.has_capacity() && answers_most {
         put(strings::IN_TIME, before, News::Good);
     } else {
-        put(strings::OVERLOADED, before, News::Bad);
+        put(OVERLOADED, before, News::Bad);
     }
     if run.recovers_by_chance() {
         return notes;
@@ -226,7 +230,7 @@ fn notes(run: &Run, axis: [i32; 2], y: i32) -> Vec<Note> {
     match run.goodput_recovery() {
         Recovery::StillDown => put(shortfall(run, settings.end), [incident_end, settings.end], News::Bad),
         Recovery::After(after) => {
-            put(strings::RECOVERED, [incident_end + after, settings.end], News::Good);
+            put("recovered", [incident_end + after, settings.end], News::Good);
             put(shortfall(run, incident_end + after), [incident_end, incident_end + after], News::Bad);
         }
         Recovery::NeverDown => put(strings::IN_TIME, [incident_end, settings.end], News::Good),
@@ -260,7 +264,7 @@ mod tests {
     #[test]
     fn the_chart_says_no_goodput_only_if_there_is_none() {
         let last_notes = ["", "load=400&queue=10", "load=2000&queue=1"].map(|query| notes_of(query).pop());
-        assert_eq!(last_notes, [strings::NO_ANSWERS, strings::OVERLOADED, strings::OVERLOADED].map(Some));
+        assert_eq!(last_notes, [NO_ANSWERS, OVERLOADED, OVERLOADED].map(Some));
     }
 
     #[test]
@@ -286,7 +290,7 @@ mod tests {
     #[test]
     fn a_queue_that_is_always_too_short_gets_one_label_on_both_sides_of_the_outage() {
         for query in ["run=60s&queue=1", "run=60s&queue=1&pause=jitter"] {
-            assert_eq!(notes_of(query), [strings::FEWER_ANSWERS; 2], "{query}");
+            assert_eq!(notes_of(query), [FEWER_ANSWERS; 2], "{query}");
         }
     }
 }

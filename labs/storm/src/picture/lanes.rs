@@ -39,7 +39,7 @@ pub fn lanes(run: &Run, geometry: &Geometry, top: i32, window: Range<Tick>, at: 
             </g>
         }
     };
-    let all = [(strings::SERVER, server_bands(run)), (strings::BREAKER_LANE, breaker_bands(run))];
+    let all = [(strings::SERVER, server_bands(run)), ("Breaker", breaker_bands(run))];
     (0..n_lanes(run)).zip(all).map(lane).collect()
 }
 
@@ -54,7 +54,7 @@ fn band(&Band { label, tone, .. }: &Band, [left, right]: [i32; 2], y: i32) -> Ht
 }
 
 fn server_bands(run: &Run) -> Vec<Band> {
-    let running = |span| Band { span, label: strings::SERVER_RUNNING, tone: Tone::Well };
+    let running = |span| Band { span, label: "running", tone: Tone::Well };
     let mut bands = Vec::new();
     let mut since = Tick::ZERO;
     for outage in &run.outages {

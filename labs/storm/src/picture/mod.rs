@@ -17,13 +17,15 @@ mod wire;
 use std::rc::Rc;
 
 use faultline_lab_kit::editing::presses::Presses;
+use faultline_model::topics::retry_storm::Incident;
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::{counted, pluralise_large};
 use faultline_viz::playback::{Playhead, animated};
 use faultline_viz::shapes::{Tone, picture, picture_size, rect};
 use yew::prelude::*;
 
 use self::geometry::Geometry;
-use self::view_model::{Snapshot, drawn_time};
+use self::view_model::{ServerState, Snapshot, UserResult, drawn_time, sum_last_second};
 use super::run::{Run, is_small};
 use super::settings::presses::Press;
 use super::strings;
@@ -71,7 +73,7 @@ impl Picture {
                 <g>{ for (!is_small(run.settings())).then(|| chart(&props)) }</g>
             </g>
         };
-        picture([width, height], strings::describe(run, at), self.presses.are_offered(), content)
+        picture([width, height], describe(run, at), self.presses.are_offered(), content)
     }
 
     /// Renders everything that changes from one animation frame to the next.
@@ -97,4 +99,37 @@ impl Picture {
             </>
         }
     }
+}
+
+/// Describes the picture at one instant for screen readers.
+fn describe(run: &Run, at: Tick) -> String {
+    let snapshot = Snapshot::new(run, at);
+    let server = match snapshot.server {
+        ServerState::Healthy => "The server is up.",
+        ServerState::Wasting => "The server is working on requests that have timed out.",
+        ServerState::Impaired(Incident::Stopped) => "The server is stalled.",
+        ServerState::Impaired(Incident::Slow) => "The server runs at half speed.",
+        ServerState::Impaired(Incident::Shard) => "The server is up, but one shard is failing.",
+        ServerState::Impaired(Incident::Down) => "The server rejects every request.",
+    };
+    let ana = match snapshot.page {
+        UserResult::Answered => "Ana gets her recommendations.",
+        UserResult::TimedOut => "Ana gets a timeout.",
+        UserResult::FailedFast => "Ana gets an error at once.",
+        UserResult::Fallback => "Ana gets the fallback: best sellers.",
+        UserResult::Waiting => "Ana is waiting.",
+    };
+    let breaker =
+        snapshot.breaker.map(|view| format!(" The circuit breaker is {}.", strings::breaker_state(view.state)));
+    let breaker = breaker.unwrap_or_default();
+
+    let requests = pluralise_large(run.settings().arrival_rate.into(), "new request");
+    let retries = counted(snapshot.n_retries.into(), "retry", "retries");
+    let replies = counted(sum_last_second(run, at, |slot| slot.n_answered).into(), "reply", "replies");
+    let queued = counted(snapshot.queue.n_requests.into(), "request is", "requests are");
+    let expired = counted(snapshot.queue.n_expired.into(), "of them has", "of them have");
+    format!(
+        "{server}{breaker} Each second brings {requests}, {retries} and {replies} in time. \
+         {queued} queued, and {expired} timed out. {ana}"
+    )
 }

@@ -2,6 +2,7 @@
 
 use faultline_lab_kit::editing::presses::PressTarget;
 use faultline_model::topics::retry_storm::Incident;
+use faultline_platform::format::format_thousands;
 use faultline_viz::shapes::{SMALL, Tone, rect, server_box_with_overshoot, text, translate};
 use yew::prelude::*;
 
@@ -48,12 +49,26 @@ pub fn queue(geometry: &Geometry, queue: &Queue) -> Html {
         <g class="storm-queue">
             { rect(Tone::Paper, [tail - 2, wire_y - height / 2], [queue_head - tail + 4, height]) }
             { requests(&placed, pitch - 4) }
-            { text("", [middle, geometry.title_y()], font_size, strings::queue_length(queue.n_requests)) }
+            { text("", [middle, geometry.title_y()], font_size, queue_length(queue.n_requests)) }
             { text("soft", [column_x(geometry, gap_column), wire_y + 1], SMALL, if overflows { "…" } else { "" }) }
-            { text("red", [middle, geometry.note_y()], font_size, strings::expired(queue.n_expired, is_narrow)) }
-            { text("soft", [middle, geometry.note_y() + 18], SMALL, strings::unit(queue.unit)) }
+            { text("red", [middle, geometry.note_y()], font_size, expired_text(queue.n_expired, is_narrow)) }
+            { text("soft", [middle, geometry.note_y() + 18], SMALL, unit_text(queue.unit)) }
         </g>
     }
+}
+
+fn queue_length(n: u32) -> String {
+    if n == 0 { "Queue: empty".to_owned() } else { format!("Queue: {}", format_thousands(n.into())) }
+}
+
+fn expired_text(n: u32, is_narrow: bool) -> String {
+    let already = if is_narrow { "" } else { "already " };
+    if n == 0 { String::new() } else { format!("{} {already}timed out", format_thousands(n.into())) }
+}
+
+/// Says how many requests a square represents, unless it is one.
+fn unit_text(unit: u32) -> String {
+    if unit == 1 { String::new() } else { format!("1 square: up to {}", format_thousands(unit.into())) }
 }
 
 /// Returns the middle of a column, counted from the head of the queue.
@@ -75,16 +90,16 @@ pub fn server(picture: &Picture, snapshot: &Snapshot) -> Html {
     let height = geometry.box_height();
 
     let (press, label) = match snapshot.server {
-        ServerState::Impaired(Incident::Stopped) => (Press::Resume, strings::RESUME_SERVER),
-        ServerState::Impaired(_) => (Press::Resume, strings::REPAIR_SERVER),
-        ServerState::Healthy | ServerState::Wasting => (Press::Stall, strings::STALL_SERVER),
+        ServerState::Impaired(Incident::Stopped) => (Press::Resume, "Resume the server"),
+        ServerState::Impaired(_) => (Press::Resume, "Repair the server"),
+        ServerState::Healthy | ServerState::Wasting => (Press::Stall, "Stall the server"),
     };
     let corner = [left - 4, wire_y - height / 2 - 3];
     let target = PressTarget { press, label: label.to_owned(), corner, size: [right - left + 8, height + 7] };
 
     let note = match (snapshot.server, snapshot.in_service) {
         (ServerState::Impaired(incident), _) => strings::fault(incident),
-        (_, Some(Square::Expired)) => strings::WASTED,
+        (_, Some(Square::Expired)) => "wasted work",
         _ => "",
     };
     html! {
@@ -108,7 +123,7 @@ fn machine(picture: &Picture, snapshot: &Snapshot) -> Html {
         html! { <g class="crack" transform={translate([x, wire_y])}><path d={CRACK} /></g> }
     } else {
         let work = snapshot.in_service.map(|square| (square, [x, wire_y - 8]));
-        let capacity = strings::capacity(picture.run.settings().capacity_per_s, geometry.is_narrow);
+        let capacity = capacity_text(picture.run.settings().capacity_per_s, geometry.is_narrow);
         html! {
             <>
                 { requests(work.as_slice(), geometry.pick(36, 26)) }
@@ -125,4 +140,14 @@ fn machine(picture: &Picture, snapshot: &Snapshot) -> Html {
             { inside }
         </>
     }
+}
+
+/// Returns the label inside the server. A long number leaves no room for a word.
+fn capacity_text(per_s: u32, is_narrow: bool) -> String {
+    let word = match (is_narrow, per_s) {
+        (false, ..10_000) => "capacity ",
+        (true, ..1_000) => "max ",
+        _ => "",
+    };
+    format!("{word}{}/s", format_thousands(per_s.into()))
 }

@@ -10,7 +10,6 @@ use super::lanes::{lanes, n_lanes};
 use super::shapes::{Cell, cells, crosses};
 use super::view_model::{UserResult, result_of};
 use crate::run::Run;
-use crate::strings;
 
 /// The number of seconds in view. The strip scrolls once they are full.
 const N_SECONDS: u64 = 14;
@@ -32,7 +31,7 @@ pub fn strip(run: &Run, geometry: &Geometry, at: Tick) -> Html {
     let lanes_top = top + height + 3;
     let legend_y = lanes_top + n_lanes(run) * LANE_PITCH + 15;
     let present = RESULTS.into_iter().filter(|result| placed.iter().any(|(other, _)| other == result));
-    let title = geometry.pick(strings::STRIP_TITLE, strings::STRIP_TITLE_NARROW);
+    let title = geometry.pick("What each\nuser got", "Users");
     html! {
         <g class="storm-strip">
             { lines("soft", [geometry.axis[0] / 2, top + height / 2], SMALL, title) }
@@ -87,7 +86,17 @@ fn legend_entry(geometry: &Geometry, top_y: i32, nth: i32, result: UserResult) -
     html! {
         <g>
             { marked_cells(result, &[([x + 5, y - 4], [10, 10])]) }
-            { text("start soft", [x + 15, y], SMALL, strings::user_result(result)) }
+            { text("start soft", [x + 15, y], SMALL, user_result(result)) }
         </g>
+    }
+}
+
+fn user_result(result: UserResult) -> &'static str {
+    match result {
+        UserResult::Answered => "answered",
+        UserResult::TimedOut => "timed out",
+        UserResult::FailedFast => "failed fast",
+        UserResult::Fallback => "fallback",
+        UserResult::Waiting => "waiting",
     }
 }

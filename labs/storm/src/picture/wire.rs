@@ -3,6 +3,7 @@
 use faultline_model::topics::retry_storm::Settings;
 use faultline_model::topics::retry_storm::breaker::State;
 use faultline_model::units::tick::Tick;
+use faultline_platform::format::{counted, format_thousands};
 use faultline_viz::shapes::{Tone, arrow, straight, stroke, text};
 use yew::prelude::*;
 
@@ -12,7 +13,6 @@ use super::service::n_columns;
 use super::shapes::requests;
 use super::view_model::{Snapshot, Square};
 use crate::run::is_small;
-use crate::strings;
 
 /// The distance between two requests on the wire.
 const GAP: i32 = 24;
@@ -72,8 +72,16 @@ fn rates(picture: &Picture, n_retries: u32) -> Html {
     let new_y = if n_retries > 0 { lower_y - font_size - 2 } else { lower_y };
     html! {
         <>
-            { text("pen", [x, new_y], font_size, strings::new_rate(picture.run.settings().arrival_rate)) }
-            { text("red", [x, lower_y], font_size, strings::retry_rate(n_retries)) }
+            { text("pen", [x, new_y], font_size, new_rate(picture.run.settings().arrival_rate)) }
+            { text("red", [x, lower_y], font_size, retry_rate(n_retries)) }
         </>
     }
+}
+
+fn new_rate(per_s: u32) -> String {
+    format!("{} new/s", format_thousands(per_s.into()))
+}
+
+fn retry_rate(per_s: u32) -> String {
+    if per_s == 0 { String::new() } else { format!("+ {}/s", counted(per_s.into(), "retry", "retries")) }
 }

@@ -4,17 +4,19 @@ pub mod presses;
 
 use faultline_lab_kit::page_state::FAULTS_KEY;
 use faultline_lab_kit::settings::service_inputs::{
-    NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms,
+    DerivedMetrics, NumberInput, SERVICE_TIME_RANGE_MS, SentencePart, ServiceInputs, TIMEOUT_RANGE_MS, from_ms,
+    headroom,
 };
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, IntegerSetting, Lens, SeedSetting, Setting,
     SettingValue, SliderSetting, TextSetting, row, state_row,
 };
 use faultline_lab_kit::{fingerprint_field, lens};
+use faultline_model::topics::capacity::{Fleet, Service};
 use faultline_model::topics::retry_storm::breaker::{Defaults, Window};
-use faultline_model::topics::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings};
+use faultline_model::topics::retry_storm::{Breaker, Incident, QueueDiscipline, RetryBackoff, Settings, formulas};
 use faultline_model::units::tick::Tick;
-use faultline_platform::format::from_millionths;
+use faultline_platform::format::{fixed, format_thousands, from_millionths, pluralise_large};
 use faultline_platform::query_values::{Choices, parse_duration_in};
 
 use self::presses::TimedPress;
@@ -119,9 +121,22 @@ impl StormConfig {
     fn set_service_time(&mut self, service_time: Option<Tick>) {
         self.service_time = service_time;
         self.run.capacity_per_s = match service_time {
-            Some(service_time) => strings::service(&self.run, service_time).capacity_of_run(),
+            Some(service_time) => service(&self.run, service_time).capacity_of_run(),
             None => Settings::DEFAULT.capacity_per_s,
         };
+    }
+}
+
+/// Builds the capacity model from a run's servers and clients and the given service time.
+fn service(settings: &Settings, service_time: Tick) -> Service {
+    Service {
+        load: settings.arrival_rate,
+        servers: settings.n_servers.into(),
+        service_time,
+        timeout: settings.timeout,
+        tries: settings.n_tries,
+        hits_percent: 0,
+        database: settings.arrival_rate,
     }
 }
 
@@ -204,60 +219,82 @@ const SERVICE_INPUTS: ServiceInputs<StormConfig> = ServiceInputs {
         config.run.n_servers = servers.clamp(1, SERVERS_MAX.into()) as u8;
         config.set_service_time(Some(INITIAL_SERVICE_TIME));
     },
-    result: |config| strings::derived_metrics(&config.run, config.service_time.unwrap_or(INITIAL_SERVICE_TIME)),
+    result: |config| derived_metrics(&config.run, config.service_time.unwrap_or(INITIAL_SERVICE_TIME)),
     replaces: &["load", "tries"],
     extra_keys: &[],
 };
+
+/// Describes the servers' capacity, and their load when every request is retried.
+fn derived_metrics(settings: &Settings, service_time: Tick) -> DerivedMetrics {
+    let service = service(settings, service_time);
+    let headline = format!("The capacity is {} a second.", pluralise_large(service.capacity(), "request"));
+    if !service.is_stable() {
+        return DerivedMetrics { headline, is_bad: true, detail: headroom(&Fleet::new(service)) };
+    }
+    let sent = fixed(formulas::load_in_storm(settings), 0).parse().unwrap_or_default();
+    DerivedMetrics {
+        headline,
+        is_bad: false,
+        detail: format!("In a retry storm, the load rises to {}.", format_thousands(sent)),
+    }
+}
 
 impl Config for StormConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         row(
             "load",
-            strings::LOAD,
+            "Load: new requests per second",
             &IntegerSetting { lens: lens!(run.arrival_rate), min: 1, max: PER_S_MAX, stops: LOADS },
         ),
-        row("random", strings::RANDOM, &BoolSetting { lens: lens!(run.is_random), is_inverted: false })
-            .advanced("callers"),
+        row(
+            "random",
+            "Requests arrive at random times",
+            &BoolSetting { lens: lens!(run.is_random), is_inverted: false },
+        )
+        .advanced("callers"),
         row(
             "timeout",
-            strings::TIMEOUT,
+            "Client timeout",
             &Seconds { lens: lens!(run.timeout), min: from_ms(TIMEOUT_RANGE_MS[0]), max_s: 30, is_typed: true },
         ),
-        row("tries", strings::TRIES, &SliderSetting { lens: lens!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
+        row("tries", "Attempts per request", &SliderSetting { lens: lens!(run.n_tries), min: 1, max: |_| TRIES_MAX }),
         row(
             "pause",
-            strings::BACKOFF,
-            &ChoiceSetting { lens: lens!(run.backoff), choices: BACKOFFS, name: strings::backoff },
+            "Back-off: the pause before a retry",
+            &ChoiceSetting { lens: lens!(run.backoff), choices: BACKOFFS, name: backoff_label },
         ),
         row(
             "budget",
-            strings::BUDGET,
-            &ChoiceSetting { lens: lens!(run.budget_percent), choices: BUDGETS, name: strings::budget },
+            "Retry budget: retries per 100 requests",
+            &ChoiceSetting { lens: lens!(run.budget_percent), choices: BUDGETS, name: budget_label },
         )
-        .hint(strings::BUDGET_HINT),
+        .hint("Clients stop retrying once the budget is used up."),
         row(
             "queue",
-            strings::QUEUE,
-            &ChoiceSetting { lens: lens!(run.queue_max), choices: QUEUES, name: strings::queue },
+            "Queue limit (load shedding)",
+            &ChoiceSetting { lens: lens!(run.queue_max), choices: QUEUES, name: queue_label },
         ),
         row(
             "order",
-            strings::DISCIPLINE,
-            &ChoiceSetting { lens: lens!(run.queue_discipline), choices: DISCIPLINES, name: strings::discipline },
+            "Which request is served next",
+            &ChoiceSetting { lens: lens!(run.queue_discipline), choices: DISCIPLINES, name: discipline_label },
         ),
-        row("forget", strings::DROP_EXPIRED, &BoolSetting { lens: lens!(run.drops_expired), is_inverted: false }),
-        row("breaker", strings::BREAKER, &ChoiceSetting { lens: BREAKER, choices: BREAKERS, name: strings::breaker }),
+        row(
+            "forget",
+            "Drop requests that have timed out",
+            &BoolSetting { lens: lens!(run.drops_expired), is_inverted: false },
+        ),
+        row("breaker", strings::BREAKER, &ChoiceSetting { lens: BREAKER, choices: BREAKERS, name: breaker_label }),
         row(
             "capacity",
-            strings::CAPACITY,
+            "Capacity: requests per second",
             &IntegerSetting { lens: CAPACITY, min: 1, max: PER_S_MAX, stops: CAPACITIES },
         ),
-        row("servers", strings::SERVERS, &SliderSetting { lens: SERVERS, min: 1, max: |_| SERVERS_MAX })
-            .advanced("service"),
+        row("servers", "Servers", &SliderSetting { lens: SERVERS, min: 1, max: |_| SERVERS_MAX }).advanced("service"),
         row(
             "work",
-            strings::SERVICE_TIME,
+            "Service time",
             &TextSetting {
                 lens: SERVICE_TIME,
                 parse: parse_service_time,
@@ -265,38 +302,98 @@ impl Config for StormConfig {
                 control: DURATION_FIELD,
             },
         ),
-        row("vary", strings::VARY, &BoolSetting { lens: lens!(run.is_work_random), is_inverted: false })
+        row("vary", "Service times vary", &BoolSetting { lens: lens!(run.is_work_random), is_inverted: false })
             .advanced("service"),
         row(
             "trouble",
-            strings::INCIDENT,
-            &ChoiceSetting { lens: lens!(run.incident), choices: INCIDENTS, name: strings::incident },
+            "What goes wrong",
+            &ChoiceSetting { lens: lens!(run.incident), choices: INCIDENTS, name: incident_label },
         ),
         row(
             "for",
-            strings::DURATION,
+            "Incident duration",
             &Seconds { lens: lens!(run.incident_duration), min: Tick::ZERO, max_s: 60, is_typed: false },
         ),
         row(
             "from",
-            strings::START,
+            "Start of the incident",
             &Seconds { lens: lens!(run.incident_start), min: Tick::ZERO, max_s: 60, is_typed: false },
         )
         .advanced("trouble-settings"),
         row(
             "run",
-            strings::RUN,
+            "Length of the run",
             &Seconds { lens: lens!(run.end), min: Tick::from_secs(10), max_s: RUN_MAX_S, is_typed: false },
         )
         .advanced("trouble-settings"),
-        row("seed", strings::SEED, &SeedSetting { lens: lens!(run.seed) }).advanced("trouble-settings"),
-        row(FAULTS_KEY, strings::PRESSES, &Self::PRESS_LIST),
+        row("seed", "Seed", &SeedSetting { lens: lens!(run.seed) }).advanced("trouble-settings"),
+        row(FAULTS_KEY, "Presses in the picture", &Self::PRESS_LIST),
         state_row("at", &Seconds { lens: AT, min: Tick::ZERO, max_s: RUN_MAX_S, is_typed: false }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);
 
     fingerprint_field!(trace);
+}
+
+fn backoff_label(backoff: RetryBackoff) -> &'static str {
+    match backoff {
+        RetryBackoff::None => "None",
+        RetryBackoff::Doubling => "Exponential: 1 s, 2 s, 4 s",
+        RetryBackoff::Jitter => "Exponential + jitter",
+    }
+}
+
+fn budget_label(percent: Option<u8>) -> &'static str {
+    match percent {
+        None => "No limit",
+        Some(0) => "0",
+        Some(5) => "5",
+        Some(10) => "10",
+        Some(20) => "20",
+        Some(50) => "50",
+        Some(_) => "100",
+    }
+}
+
+fn queue_label(max: Option<u32>) -> &'static str {
+    match max {
+        None => "No limit",
+        Some(1) => "1 request",
+        Some(10) => "10 requests",
+        Some(30) => "30 requests",
+        Some(100) => "100 requests",
+        Some(300) => "300 requests",
+        Some(1_000) => "1,000 requests",
+        Some(_) => "10,000 requests",
+    }
+}
+
+fn discipline_label(discipline: QueueDiscipline) -> &'static str {
+    match discipline {
+        QueueDiscipline::Fifo => "The oldest (FIFO)",
+        QueueDiscipline::Lifo => "The newest (LIFO)",
+    }
+}
+
+fn breaker_label(choice: BreakerChoice) -> &'static str {
+    match choice {
+        BreakerChoice::Off => "None",
+        BreakerChoice::Simple => "Opens if 5 calls in a row fail",
+        BreakerChoice::Library(Breaker::Resilience4j) => "Opens if 50 of 100 calls fail",
+        BreakerChoice::Library(Breaker::Polly) => "Opens if 10\u{a0}% fail in 30\u{a0}s",
+        BreakerChoice::Library(Breaker::Hystrix) => "Opens if 50\u{a0}% fail in 10\u{a0}s",
+        BreakerChoice::Library(Breaker::Gobreaker) => "Opens for 60\u{a0}s if 6 in a row fail",
+    }
+}
+
+fn incident_label(incident: Incident) -> &'static str {
+    match incident {
+        Incident::Stopped => "The service stops and requests queue up",
+        Incident::Slow => "The service slows to half speed",
+        Incident::Shard => "One shard in ten fails",
+        Incident::Down => "The service rejects every request",
+    }
 }
 
 fn parse_service_time(text: &str) -> Result<Option<Tick>, String> {

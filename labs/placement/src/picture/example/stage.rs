@@ -84,7 +84,7 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
     let caption = if is_asking {
         strings::ASKING.to_owned()
     } else if is_placing_boundary {
-        strings::PLACE_BOUNDARY.to_owned()
+        "Now press the place to which this boundary should move.".to_owned()
     } else {
         strings::caption(&scene.config, &scene.outcome)
     };

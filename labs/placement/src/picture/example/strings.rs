@@ -1,48 +1,15 @@
 //! The example's labels, captions and text report.
 
 use faultline_model::partitioning::placement::example::{
-    Axis, ExampleOutcome, HOT_WRITES, KeySet, N_KEYS, N_NEWEST, N_SERVERS, ServerLoad, TOTAL_WRITES, WRITE_LIMIT,
+    Axis, ExampleOutcome, HOT_WRITES, KeySet, N_KEYS, N_NEWEST, N_SERVERS, ServerLoad, TOTAL_WRITES,
 };
 use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::format::{join_words, pluralise};
 
 use crate::settings::example::{ExampleConfig, Requests};
 
-pub const EXAMPLE: &str = "Keys in the picture";
-pub const KEYS: &str = "Keys";
-pub const KEY_SET_NAMES: [&str; 2] = ["Names", "Timestamps"];
 pub const SHARD_BY: &str = "Shard by";
-pub const BOUNDARIES: &str = "Boundaries between the ranges";
-pub const REQUESTS: &str = "Requests";
-pub const SCAN: &str = "Keys of the range query";
-pub const HOT_KEY: &str = "The hot key";
-pub const SUB_KEYS: &str = "Salting: sub-keys of the hot key";
-
-pub const KEYS_IN_ORDER: &str = "Keys, in order";
-pub const WRITES: &str = "writes/s";
-pub const READS: &str = "reads/s";
-pub const QUERY: &str = "Ana’s query";
-pub const HOW_TO_PRESS: &str = "Press a key to make it hot, or drag across keys to query them";
-pub const HOW_TO_TYPE: &str =
-    "Keys. Arrows choose a key, Enter makes it hot, and Shift with an arrow queries a range of keys.";
 pub const ASKING: &str = "Once you have answered, the picture shows where the keys go, and each server’s load.";
-pub const PLACE_BOUNDARY: &str = "Now press the place to which this boundary should move.";
-
-pub const SIZE: &str = "Size of the run";
-pub const SIZE_HINT: &str = "With twelve keys you can follow each key to its server. A large run has up to a \
-    million keys, 64 servers and five strategies, and draws the load on each server.";
-
-pub const IDEA: &str = "A key’s position picks its server";
-pub const IDEA_PARAGRAPHS: [&str; 3] = [
-    "Sharding splits the keys into [shards](term:shard), so that several servers share the load. Every key gets a \
-     position, and each server owns a range of positions.",
-    "*Range partitioning* keeps the keys in order. A [range query](term:range-query) asks few servers, but busy \
-     neighbours create a [hot spot](term:hot-spot). *Hash partitioning* scatters neighbours. That spreads the load, \
-     but a range query must ask every server.",
-    "Either way, one key has one position. [Salting](term:salting) splits a [hot key](term:hot-key) into \
-     sub-keys, which a hash can then spread.",
-];
-pub const IDEA_SOURCE: &str = "Bigtable and HBase partition by key range. Cassandra and DynamoDB partition by hash.";
 
 pub fn key_set(keys: Option<KeySet>) -> &'static str {
     match keys {
@@ -56,25 +23,8 @@ pub fn shard_by(is_hashed: bool) -> &'static str {
     if is_hashed { "Hash" } else { "Key range" }
 }
 
-pub fn requests(requests: Requests) -> &'static str {
-    match requests {
-        Requests::Ordinary => "Ordinary",
-        Requests::RangeQuery => "A range query",
-        Requests::HotKey => "One hot key",
-    }
-}
-
 pub fn server(index: usize) -> String {
     node_label(index as u16)
-}
-
-/// Returns the name of the rule that gives a key its position, and that of the ranges.
-pub fn axis_labels(axis: Axis) -> [&'static str; 2] {
-    match axis {
-        Axis::FirstLetter => ["first letter", "Key ranges"],
-        Axis::Minute => ["time", "Key ranges"],
-        _ => ["hash(key)", "Hash ranges"],
-    }
 }
 
 /// Formats a position on an axis: `g`, `:15` or `25`.
@@ -107,54 +57,9 @@ pub fn range_label(config: &ExampleConfig, server: usize) -> String {
     }
 }
 
-/// Returns a boundary's accessible name and value.
-pub fn boundary(config: &ExampleConfig, index: usize) -> [String; 2] {
-    let [left, right] = [index, index + 1].map(server);
-    let value =
-        format!("{left} owns {}, and {right} owns {}", range_label(config, index), range_label(config, index + 1));
-    [format!("Boundary between {left} and {right}"), value]
-}
-
-pub fn writes_legend() -> String {
-    format!("{WRITES}, max {WRITE_LIMIT}")
-}
-
-/// Returns what stands beside a server's name.
-pub fn server_status(load: &ServerLoad) -> String {
-    if load.is_overloaded() { "hot spot".to_owned() } else { pluralise(load.n_records, "key") }
-}
-
 /// Returns a server's part in the range query.
 pub fn query_result(load: &ServerLoad) -> String {
     if load.is_queried { format!("asked: {} found", load.n_matches) } else { "not asked".to_owned() }
-}
-
-/// Returns the note above the highlighted keys, if there are any.
-pub fn note(config: &ExampleConfig) -> Option<String> {
-    let key = config.key(config.hot_key);
-    Some(match config.requests {
-        Requests::RangeQuery if config.scan[0] == config.scan[1] => "Ana’s lookup".to_owned(),
-        Requests::RangeQuery => "Ana’s range query".to_owned(),
-        Requests::HotKey if config.n_sub_keys > 1 => format!("{key}#00 to {key}#{:02}", config.n_sub_keys - 1),
-        Requests::HotKey => format!("hot key: {HOT_WRITES} writes/s"),
-        Requests::Ordinary if config.keys == KeySet::Timestamps => "newest: all the writes".to_owned(),
-        Requests::Ordinary => return None,
-    })
-}
-
-/// Returns the two lines of Ana's speech bubble.
-pub fn bubble(config: &ExampleConfig, outcome: &ExampleOutcome) -> [String; 2] {
-    let busiest = outcome.busiest();
-    let n_queried = outcome.n_queried();
-    if n_queried > 0 {
-        [format!("I ask {n_queried} of"), format!("{N_SERVERS} servers")]
-    } else if outcome.servers[busiest].is_overloaded() {
-        crate::strings::overloaded_bubble(&server(busiest))
-    } else if config.n_sub_keys > 1 {
-        ["One read is".to_owned(), format!("{} lookups", config.n_sub_keys)]
-    } else {
-        ["No waiting".to_owned(), String::new()]
-    }
 }
 
 /// Says what the picture shows, and why.
@@ -252,12 +157,6 @@ fn query_caption(config: &ExampleConfig, outcome: &ExampleOutcome, ends: [usize;
     } else {
         format!("With sorted keys, {query} asks {}.", pluralise(outcome.n_queried(), "server"))
     }
-}
-
-/// Sums up one half of the Theory tab's figure.
-pub fn idea_result(config: &ExampleConfig, outcome: &ExampleOutcome) -> String {
-    let strategy = if config.is_hashed() { "Hash" } else { "Range" };
-    format!("{strategy} partitioning: the query asks {} of {N_SERVERS} servers.", outcome.n_queried())
 }
 
 /// Returns the report's lines on the settings, which give no result away.

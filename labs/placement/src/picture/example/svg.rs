@@ -1,6 +1,9 @@
 //! Draws the example: keys, threads, the axis with its boundaries, the servers with their loads, and Ana.
 
-use faultline_model::partitioning::placement::example::{N_KEYS, N_SERVERS, Record, TOTAL_WRITES, WRITE_LIMIT};
+use faultline_model::partitioning::placement::example::{
+    Axis, ExampleOutcome, HOT_WRITES, KeySet, N_KEYS, N_SERVERS, Record, ServerLoad, TOTAL_WRITES, WRITE_LIMIT,
+};
+use faultline_platform::format::pluralise;
 use faultline_ui::widgets::by_key;
 use faultline_viz::avatar::Expression;
 use faultline_viz::shapes::{
@@ -12,7 +15,8 @@ use yew::prelude::*;
 use super::super::parts::{ana, server_outline, side_panel};
 use super::strings;
 use super::view_model::{AXIS_HEIGHT, ExampleScene, Geometry, HASH_WIDTH, Highlight, KEY_SIZE, StoredChip};
-use crate::settings::example::ExampleConfig;
+use crate::settings::example::{ExampleConfig, Requests};
+use crate::strings::overloaded_bubble;
 
 /// The attribute with a key's index.
 pub const KEY: &str = "data-key-index";
@@ -110,11 +114,11 @@ fn tone_of(scene: &ExampleScene, key: usize) -> Tone {
 
 /// Renders the names of the steps from a key to a range, on the left. A phone has no room for them.
 fn steps(scene: &ExampleScene) -> Html {
-    let [rule, ranges] = strings::axis_labels(scene.config.ranges.axis());
+    let [rule, ranges] = axis_labels(scene.config.ranges.axis());
     let steps = (!scene.geometry.is_narrow).then(|| {
         html! {
             <>
-                { text("start", [10, 38], 13, strings::KEYS_IN_ORDER) }
+                { text("start", [10, 38], 13, "Keys, in order") }
                 { stroke("thin", "M22 48V68".to_owned(), Tone::Plain) }
                 { text("start pen", [10, 86], 13, rule) }
                 { arrow("thin", straight([22, 96], [22, 122]), Tone::Plain) }
@@ -123,6 +127,15 @@ fn steps(scene: &ExampleScene) -> Html {
         }
     });
     html! { <g>{ for steps }</g> }
+}
+
+/// Returns the name of the rule that gives a key its position, and that of the ranges.
+fn axis_labels(axis: Axis) -> [&'static str; 2] {
+    match axis {
+        Axis::FirstLetter => ["first letter", "Key ranges"],
+        Axis::Minute => ["time", "Key ranges"],
+        _ => ["hash(key)", "Hash ranges"],
+    }
 }
 
 /// Renders the line from a key to its position. That of a busy key is as thick as its writes.
@@ -178,7 +191,7 @@ fn boundary(scene: &ExampleScene, index: usize, can_move: bool) -> Html {
     if !can_move {
         return rounded_rect(Tone::Solid, [x - 2, y - 1], [4, AXIS_HEIGHT + 2], 0);
     }
-    let [label, value_text] = strings::boundary(&scene.config, index);
+    let [label, value_text] = boundary_lines(&scene.config, index);
     let room = ranges.room_for(index);
     let range = i32::from(room.start)..=i32::from(room.end) - 1;
     let grip = html! {
@@ -190,6 +203,17 @@ fn boundary(scene: &ExampleScene, index: usize, can_move: bool) -> Html {
     draggable(Handle { index, label, range, value: position.into(), value_text, at: [x, y + 16] }, grip)
 }
 
+/// Returns a boundary's accessible name and value.
+fn boundary_lines(config: &ExampleConfig, index: usize) -> [String; 2] {
+    let [left, right] = [index, index + 1].map(strings::server);
+    let value = format!(
+        "{left} owns {}, and {right} owns {}",
+        strings::range_label(config, index),
+        strings::range_label(config, index + 1)
+    );
+    [format!("Boundary between {left} and {right}"), value]
+}
+
 /// Renders a rounded label around the origin.
 fn pill([width, height]: [i32; 2], tone: Tone, font_size: i32, label: &str) -> Html {
     html! {
@@ -199,6 +223,9 @@ fn pill([width, height]: [i32; 2], tone: Tone, font_size: i32, label: &str) -> H
         </g>
     }
 }
+
+const HOW_TO_TYPE: &str =
+    "Keys. Arrows choose a key, Enter makes it hot, and Shift with an arrow queries a range of keys.";
 
 /// Renders the row of keys. If they can be pressed, they are a toolbar with a single tab stop, at `current`.
 fn keys(scene: &ExampleScene, current: Option<usize>) -> Html {
@@ -219,7 +246,7 @@ fn keys(scene: &ExampleScene, current: Option<usize>) -> Html {
     }
     let [x, width, height] = [scene.geometry.left, scene.geometry.width, scene.geometry.fan_y].map(|n| n.to_string());
     html! {
-        <g class="key-row draggable" role="toolbar" aria-label={strings::HOW_TO_TYPE} data-key-row="0">
+        <g class="key-row draggable" role="toolbar" aria-label={HOW_TO_TYPE} data-key-row="0">
             <rect class="touch-target" {x} y="10" {width} {height} />
             { for (0..N_KEYS).map(key) }
         </g>
@@ -229,16 +256,32 @@ fn keys(scene: &ExampleScene, current: Option<usize>) -> Html {
 /// Renders the note above the highlighted keys, or else how to highlight some.
 fn note(scene: &ExampleScene, interaction: &Interaction) -> Html {
     let Geometry { left, width, .. } = scene.geometry;
-    match strings::note(&scene.config) {
+    match note_text(&scene.config) {
         Some(note) => {
             let half = note.chars().count() as i32 * LETTER_WIDTH / 2;
             let class = if scene.config.queried().is_some() { "" } else { "pen" };
             text(class, [scene.note_x().clamp(left + half, left + width - half), 15], SMALL, note)
         }
-        None => {
-            text("soft", [left + width / 2, 15], SMALL, interaction.current_key.map_or("", |_| strings::HOW_TO_PRESS))
-        }
+        None => text(
+            "soft",
+            [left + width / 2, 15],
+            SMALL,
+            interaction.current_key.map_or("", |_| "Press a key to make it hot, or drag across keys to query them"),
+        ),
     }
+}
+
+/// Returns the note above the highlighted keys, if there are any.
+fn note_text(config: &ExampleConfig) -> Option<String> {
+    let key = config.key(config.hot_key);
+    Some(match config.requests {
+        Requests::RangeQuery if config.scan[0] == config.scan[1] => "Ana’s lookup".to_owned(),
+        Requests::RangeQuery => "Ana’s range query".to_owned(),
+        Requests::HotKey if config.n_sub_keys > 1 => format!("{key}#00 to {key}#{:02}", config.n_sub_keys - 1),
+        Requests::HotKey => format!("hot key: {HOT_WRITES} writes/s"),
+        Requests::Ordinary if config.keys == KeySet::Timestamps => "newest: all the writes".to_owned(),
+        Requests::Ordinary => return None,
+    })
 }
 
 /// Renders a server with the funnel from its range, and its loads below it.
@@ -254,7 +297,7 @@ fn server(scene: &ExampleScene, index: usize) -> Html {
         (false, false) => Tone::Paper,
     };
     let funnel = format!("M{} {}L{} {y}H{}L{} {1}Z", from + 1, axis_y + AXIS_HEIGHT, x + 8, x + width - 8, to - 1);
-    let status = load.map_or_else(|| "?".to_owned(), strings::server_status);
+    let status = load.map_or_else(|| "?".to_owned(), server_status);
     html! {
         <g>
             <path class={classes!("range-funnel", tone.class())} d={funnel} />
@@ -265,6 +308,14 @@ fn server(scene: &ExampleScene, index: usize) -> Html {
         </g>
     }
 }
+
+/// Returns what stands beside a server's name.
+fn server_status(load: &ServerLoad) -> String {
+    if load.is_overloaded() { "hot spot".to_owned() } else { pluralise(load.n_records, "key") }
+}
+
+const READS: &str = "reads/s";
+const WRITES: &str = "writes/s";
 
 /// Renders a server's writes with their limit, and below them its reads or its part in the range query.
 fn loads(scene: &ExampleScene, server: usize, [x, y]: [i32; 2]) -> Html {
@@ -282,12 +333,12 @@ fn loads(scene: &ExampleScene, server: usize, [x, y]: [i32; 2]) -> Html {
         let label = load.map_or_else(|| "?".to_owned(), strings::query_result);
         chip([x + width / 2, y + 24], [width + 2, 16], tone, SMALL, &label)
     } else {
-        bars.bar(reads_y, load.map(|load| load.reads), strings::READS, Tone::Grey)
+        bars.bar(reads_y, load.map(|load| load.reads), READS, Tone::Grey)
     };
 
     html! {
         <>
-            { bars.bar(writes_y, load.map(|load| load.writes), strings::WRITES, writes_tone) }
+            { bars.bar(writes_y, load.map(|load| load.writes), WRITES, writes_tone) }
             { stroke("", limit, Tone::Ink) }
             { second_row }
         </>
@@ -350,18 +401,37 @@ fn client(scene: &ExampleScene) -> Html {
     } else {
         Expression::Good
     };
-    let words = if scene.is_asking { ["?".to_owned(), String::new()] } else { strings::bubble(config, outcome) };
+    let words = if scene.is_asking { ["?".to_owned(), String::new()] } else { bubble_lines(config, outcome) };
     let is_narrow = false;
     ana([PANEL_WIDTH / 2, 236], is_narrow, PANEL_WIDTH - 16, expression, words)
 }
 
+/// Returns the two lines of Ana's speech bubble.
+fn bubble_lines(config: &ExampleConfig, outcome: &ExampleOutcome) -> [String; 2] {
+    let busiest = outcome.busiest();
+    let n_queried = outcome.n_queried();
+    if n_queried > 0 {
+        [format!("I ask {n_queried} of"), format!("{N_SERVERS} servers")]
+    } else if outcome.servers[busiest].is_overloaded() {
+        overloaded_bubble(&strings::server(busiest))
+    } else if config.n_sub_keys > 1 {
+        ["One read is".to_owned(), format!("{} lookups", config.n_sub_keys)]
+    } else {
+        ["No waiting".to_owned(), String::new()]
+    }
+}
+
 /// Renders the names of the two rows below the servers.
 fn legend(scene: &ExampleScene) -> Html {
-    let second = if scene.config.queried().is_some() { strings::QUERY } else { strings::READS };
+    let second = if scene.config.queried().is_some() { "Ana’s query" } else { READS };
     html! {
         <>
-            { text("start pen", [9, 292], SMALL, strings::writes_legend()) }
+            { text("start pen", [9, 292], SMALL, writes_legend()) }
             { text("start soft", [9, 311], SMALL, second) }
         </>
     }
+}
+
+fn writes_legend() -> String {
+    format!("{WRITES}, max {WRITE_LIMIT}")
 }

@@ -2,8 +2,8 @@
 
 use std::marker::PhantomData;
 
-use faultline_lab_kit::cluster_page::dispatch::ActionTime;
-use faultline_lab_kit::cluster_page::restart::{NewSetting, actions_on_run, restart_actions, starts_new_run};
+use faultline_viz::playback::Place;
+use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Action, PageState};
 use faultline_lab_kit::sim::live_params::{config_at, phases};
@@ -56,18 +56,16 @@ fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
     in_picture.chain(menus.map(|(_, fault)| fault)).collect()
 }
 
-fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
-    let time = ActionTime { at, now: at };
-    let setting = match &kind {
-        UserActionKind::Set(key, value) => Some(NewSetting { key, value: value.clone(), is_gesture: false }),
-        _ => None,
-    };
+/// Returns the state after a user's action at a place in the run.
+pub fn act_at<C: Config>(state: &PageState<C>, at: Place, kind: UserActionKind) -> PageState<C> {
+    state.reduce(match kind {
+        UserActionKind::Set(key, value) => Action::Set { key, value, is_gesture: false, at: Some(at) },
+        UserActionKind::Step(fault) => Action::Inject { fault, at },
+    })
+}
 
-    let actions = match setting.filter(|setting| starts_new_run(state, setting)) {
-        Some(setting) => restart_actions(&C::simulate(&phases(state.scene()), at), time, setting),
-        None => actions_on_run(state, time, kind, false),
-    };
-    actions.into_iter().fold(state.clone(), |state, action| state.reduce(action))
+fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
+    act_at(state, Place::latest(at), kind)
 }
 
 fn wait<C: LiveLab>(state: &PageState<C>) -> PageState<C> {

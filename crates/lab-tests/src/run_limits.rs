@@ -1,6 +1,6 @@
 //! A run that has reached a limit takes no more presses, names that limit, and keeps a link that opens.
 
-use faultline_lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
+use faultline_viz::playback::Place;
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::PageState;
 use faultline_lab_kit::sim::scenario::SimConfig;
@@ -9,6 +9,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 use faultline_viz::cluster::actions::UserActionKind;
 
+use crate::live::act_at;
 use crate::page::{Page, open};
 
 pub const LATER: Tick = Tick::from_millis(200);
@@ -21,14 +22,8 @@ pub fn open_live<C: LabSpec + SimConfig>(until: Tick, settings: &str) -> PageSta
     open(&config.to_query())
 }
 
-pub fn act<C: LabSpec + SimConfig>(state: &PageState<C>, time: ActionTime, kind: UserActionKind) -> PageState<C> {
-    let is_gesture = false;
-    let actions = live_actions(state, time, kind, is_gesture);
-    actions.into_iter().fold(state.clone(), |state, action| state.reduce(action))
-}
-
 pub fn crash<C: LabSpec + SimConfig>(state: &PageState<C>, at: Tick) -> PageState<C> {
-    act(state, ActionTime { at, now: at }, UserActionKind::Step(Action::Crash(0)))
+    act_at(state, Place::latest(at), UserActionKind::Step(Action::Crash(0)))
 }
 
 pub fn assert_caption<C: LabSpec + SimConfig>(state: &PageState<C>, limit: &str) {
@@ -53,8 +48,8 @@ fn check_step_limit<C: LabSpec + SimConfig>() {
     assert_caption(&full, "limit of 200 steps");
 
     // A press in the past discards the later steps, and so has room.
-    let rewound = ActionTime { at: Tick::from_millis(100), now: LATER };
-    let forked = act(&full, rewound, UserActionKind::Step(Action::Crash(0)));
+    let rewound = Place { at: Tick::from_millis(100), reached: LATER };
+    let forked = act_at(&full, rewound, UserActionKind::Step(Action::Crash(0)));
     assert_eq!(forked.scene().scenario().steps.len(), 1, "{}", C::LAB);
 }
 

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use faultline_viz::playback::Place;
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::controls::{Controls, service_form};
 use faultline_lab_kit::editing::presses::Presses;
@@ -159,7 +160,7 @@ fn play_prompt(view: CacheView) -> Option<&'static str> {
 fn use_playhead(session: &CacheSession, timeline: Rc<dyn Timeline>) -> Playhead {
     let on_pause = {
         let session = session.clone();
-        Callback::from(move |at| session.update_view_state(move |config| config.at = at))
+        Callback::from(move |Place { at, .. }| session.update_view_state(move |config| config.at = at))
     };
     let playhead = use_timeline(timeline, session.config.at, &on_pause);
     use_autoplay(session, playhead)

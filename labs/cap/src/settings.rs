@@ -2,13 +2,15 @@
 
 use std::ops::Range;
 
+use faultline_lab_kit::settings::setting::Timing;
+use faultline_lab_kit::live::with_standing_faults;
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
     TextSetting, row, state_row,
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
 use faultline_model::sim::latency::Latency;
@@ -19,6 +21,7 @@ use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
+use crate::run::register;
 use super::strings;
 
 const NODES_MIN: u8 = 2;
@@ -288,10 +291,7 @@ impl CapConfig {
 }
 
 impl SimConfig for CapConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["each"];
     const LIVE_QUERY: &'static str = "live=48ms&workload=value&lat=3ms&timeout=14ms&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         if self.scenario.live.until.is_some() { self.nodes.max(LIVE_NODES) } else { self.nodes }
@@ -390,7 +390,23 @@ impl Config for CapConfig {
         ),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = &["each"];
+
+    scenario_field!(scenario);
+
+    fn timing(&self, key: &str) -> Timing {
+        match key {
+            "side" if self.is_live() && self.workload == Workload::Value => Timing::NewRun,
+            "each" if self.is_live() => Timing::FromPlayhead,
+            _ => Timing::FromStart,
+        }
+    }
+
+    /// The first round has no faults, so that every server has a value.
+    fn carry_over(&self, next: Self, at: Tick) -> Self {
+        let start = register::round_length(&next);
+        with_standing_faults(next, at, start)
+    }
 }
 
 /// Returns the drop-down label for a choice of systems.

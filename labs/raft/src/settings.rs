@@ -1,12 +1,14 @@
 //! The Raft lab's configuration and its mapping to URL parameters.
 
+use faultline_lab_kit::settings::setting::Timing;
+use faultline_lab_kit::live::with_standing_faults;
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, PercentSetting, Setting,
     SliderSetting, TextSetting, row,
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::raft::{InitialLogs, ParseLogsError, Raft, SafetyRule, SafetyRules, trials};
 use faultline_model::sim::latency::Latency;
 use faultline_model::sim::network::NetworkSetup;
@@ -164,10 +166,7 @@ impl RaftConfig {
 }
 
 impl SimConfig for RaftConfig {
-    const TIMED_KEYS: &'static [&'static str] = RULES;
     const LIVE_QUERY: &'static str = "live=156ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.servers
@@ -283,7 +282,22 @@ impl Config for RaftConfig {
         live_params::changes_setting(),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = RULES;
+
+    scenario_field!(scenario);
+
+    fn timing(&self, key: &str) -> Timing {
+        match key {
+            // A run from empty logs begins with an election, which shows the new timeouts at once.
+            "spread" if self.is_live() => Timing::NewRun,
+            _ if self.is_live() && RULES.contains(&key) => Timing::FromPlayhead,
+            _ => Timing::FromStart,
+        }
+    }
+
+    fn carry_over(&self, next: Self, at: Tick) -> Self {
+        with_standing_faults(next, at, Tick::ZERO)
+    }
 }
 
 fn bystander_label(server: Option<u8>) -> &'static str {

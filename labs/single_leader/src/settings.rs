@@ -6,7 +6,7 @@ use faultline_lab_kit::settings::setting::{
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::single_leader::{Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader};
 use faultline_model::sim::latency::Latency;
 use faultline_model::sim::network::NetworkSetup;
@@ -222,10 +222,7 @@ impl LeaderConfig {
 }
 
 impl SimConfig for LeaderConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["acks", "reader"];
     const LIVE_QUERY: &'static str = "live=156ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.followers + 1
@@ -367,7 +364,9 @@ impl Config for LeaderConfig {
         live_params::changes_setting(),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = &["acks", "reader"];
+
+    scenario_field!(scenario);
 }
 
 fn kafka_label(acks: Option<ProducerAcks>) -> &'static str {

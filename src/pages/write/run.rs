@@ -1,5 +1,6 @@
 //! Runs the program on the scenario, and keeps the run that is on screen.
 
+use faultline_viz::playback::Place;
 use faultline_model::units::tick::Tick;
 use faultline_script::ScriptError;
 use faultline_script::rpc::{Request, Response, encode_request};
@@ -83,7 +84,7 @@ pub fn record_natively(
 #[hook]
 pub fn use_run_playhead(worker_state: &WorkerState) -> Playhead {
     let at = worker_state.at.setter();
-    let on_pause = Callback::from(move |paused_at| at.set(paused_at));
+    let on_pause = Callback::from(move |place: Place| at.set(place.at));
     use_playhead(std::slice::from_ref(&worker_state.run.trace_index), *worker_state.at, &on_pause)
 }
 

@@ -107,7 +107,6 @@ impl RunView<'_> {
         let on_action = on_action.clone();
         Callback::from(move |press| match press {
             Press::Act(action) => on_action.emit(action),
-            Press::CrashLeader => {}
             Press::Menu(Participant::Server(server)) => controls.select(Selection::Replica(server)),
             Press::Menu(Participant::Client(client)) => controls.select(Selection::Client(client)),
         })

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::history_chart::HistoryChart;
 use faultline_viz::cluster::view_model::ClientResult;
-use faultline_viz::playback::PlaySegment;
+use faultline_viz::playback::{PlaySegment, Rewind};
 use yew::prelude::*;
 
-use super::stage::{Rewind, Stage};
+use super::stage::Stage;
 
 /// The longest interval before a response that is replayed when its mark is selected, for a time scale of 1.
 const REPLAY_MAX_US: f64 = 16_000.0;
@@ -19,7 +19,7 @@ pub type StripProps = (Rc<Stage>, Tick);
 /// Renders the chart. Selecting a mark asks why it happened, or else replays its request.
 pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
     let run = &stage.canvas.run;
-    let rewind = stage.rewind.get();
+    let rewind = stage.playhead.rewind();
     let reached = stage.why.held_at.unwrap_or(rewind.from);
     let is_past = at < reached;
 
@@ -45,7 +45,6 @@ pub fn history_strip(&(ref stage, at): &StripProps) -> Html {
 /// Returns the handler that receives the index of a selected result.
 fn select_handler(stage: &Stage) -> Callback<usize> {
     let playhead = stage.playhead.clone();
-    let rewind = stage.rewind.clone();
     let model = stage.canvas.run.model.clone();
     let on_ask = stage.why.on_ask.clone();
     let replay_max = Tick::from_micros((REPLAY_MAX_US * stage.time_scale) as u64);
@@ -56,8 +55,8 @@ fn select_handler(stage: &Stage) -> Callback<usize> {
             return on_ask.emit(origin);
         }
 
-        let now = rewind.get().from.max(playhead.now());
-        rewind.set(Rewind { from: now, selected: Some(index) });
+        let now = playhead.place().reached;
+        playhead.set_rewind(Rewind { from: now, selected: Some(index) });
         playhead.request_segment(replayed_segment(result, now, replay_max));
     })
 }

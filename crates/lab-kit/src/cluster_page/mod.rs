@@ -8,7 +8,6 @@
 //! - `page` handles the presses and the sliders, and `dispatch` and `restart` turn those into changes of the scene
 //! - `stage` draws the run, and `tabs` has its details
 
-pub mod dispatch;
 mod earlier_run;
 pub mod events;
 mod history_strip;
@@ -18,7 +17,6 @@ mod live_sections;
 mod page;
 mod playback;
 mod replay_notice;
-pub mod restart;
 mod spec;
 mod stage;
 mod staged;
@@ -34,8 +32,8 @@ use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::fault_menu::ControlsState;
 use yew::prelude::*;
 
-use self::dispatch::suggestion;
-use self::earlier_run::use_earlier_runs;
+use self::earlier_run::use_earlier_run;
+use self::leader_button::RunningLeader;
 pub use self::leader_button::leader_button;
 pub use self::page::Page;
 use self::playback::{moves_that_keep_progress, use_playback};
@@ -72,8 +70,7 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
 
     // Memoised controls and parts of the picture keep their handlers.
     let on_press = use_stable_callback(page.handler(Page::press));
-    let on_set = use_stable_callback(page.handler(Page::set));
-    let session_at_playhead = staged.session_at_playhead(&page, on_set, &on_press);
+    let session_at_playhead = page.session_at_playhead();
 
     let stage = staged.stage(&page, &session_at_playhead.config, &on_press);
     let mut controls = use_controls(spec, &page, &session_at_playhead);
@@ -101,14 +98,19 @@ pub fn ClusterPage<C: LiveLab>(&ClusterPageProps { spec }: &ClusterPageProps<C>)
         tabs,
         ..stage_slots
     };
-    page.layout.view(&page.session, page.why.fill(slots))
+    let leader = staged.run().and_then(|run| run.model.panels.first()?.running_leader(page.playback.playhead.at));
+    html! {
+        <ContextProvider<RunningLeader> context={RunningLeader(leader)}>
+            { page.layout.view(&page.session, page.why.fill(slots)) }
+        </ContextProvider<RunningLeader>>
+    }
 }
 
 /// Gathers the page's state, and runs its scene.
 #[hook]
 fn use_page<C: LiveLab>(spec: &'static ClusterSpec<C>) -> Page<C> {
     let mut session = use_session::<C>();
-    let suggested = suggestion(&session.state);
+    let suggested = session.state.suggestion();
     if let Some(UserActionKind::Set(key, _)) = suggested {
         session.highlight(key);
     }
@@ -119,7 +121,7 @@ fn use_page<C: LiveLab>(spec: &'static ClusterSpec<C>) -> Page<C> {
     layout.on_move = moves_that_keep_progress(&session, &playback.playhead);
 
     let notice_span = use_replay_notice(&session, &playback.playhead);
-    let earlier_runs = use_earlier_runs(&session);
+    let earlier_run = use_earlier_run(&session, playback.staged.run());
     let selection = use_selection(&layout.mode);
     let shows_routine = use_state(|| false);
 
@@ -128,7 +130,7 @@ fn use_page<C: LiveLab>(spec: &'static ClusterSpec<C>) -> Page<C> {
     let on_screen = playback.staged.on_screen(&session, &playback);
     let why = use_why(loaded.and_then(|rest| rest.why), &session, &layout, &playback.playhead, on_screen);
 
-    Page { session, layout, rest, playback, suggested, notice_span, earlier_runs, selection, shows_routine, why }
+    Page { session, layout, rest, playback, suggested, notice_span, earlier_run, selection, shows_routine, why }
 }
 
 /// Returns the part of the picture that is selected. A challenge opens without the menu of the scene before.

@@ -3,10 +3,9 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_model::sim::scenario::Action;
+use faultline_viz::cluster::history_chart::EarlierRun;
 use faultline_model::units::tick::Tick;
 use faultline_ui::lazy::RenderFn;
-use faultline_ui::text_field::InputValue;
 use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::cluster::canvas::{Canvas, CanvasInput, Press, Staging};
 use faultline_viz::cluster::layout::ClusterLayout;
@@ -14,11 +13,9 @@ use faultline_viz::cluster::view_model::{ClusterRun, Participant};
 use faultline_viz::fault_menu::{ControlsState, Selection};
 use yew::prelude::*;
 
-use super::dispatch::ActionTime;
-use super::earlier_run::EarlierRuns;
+use crate::sim::live_params::config_at;
 use super::history_strip::StripProps;
 use super::playback::Playback;
-use super::restart::{NewSetting, actions_on_run, starts_new_run};
 use super::spec::ClusterRest;
 use crate::frame::PageSlots;
 use crate::layout::LabLayout;
@@ -39,7 +36,7 @@ pub struct Page<C: LiveLab> {
     pub(super) suggested: Option<UserActionKind>,
     /// The part of the run whose caption says that it was replayed from the start.
     pub(super) notice_span: Range<Tick>,
-    pub(super) earlier_runs: EarlierRuns,
+    pub(super) earlier_run: Option<Rc<EarlierRun>>,
     pub(super) selection: UseStateHandle<ControlsState>,
     /// Whether routine messages such as pings are shown in the timeline and the log.
     pub(super) shows_routine: UseStateHandle<bool>,
@@ -52,13 +49,11 @@ impl<C: LiveLab> Page<C> {
         Callback::from(move |value| handle(&page, value))
     }
 
-    /// Changes a setting of the live run at the playhead.
-    pub fn set(&self, (key, input): (&'static str, InputValue)) {
-        let setting = NewSetting { key, value: input.text, is_gesture: input.is_gesture };
-        match self.rest.get() {
-            Some(rest) if starts_new_run(&self.session.state, &setting) => (rest.shared.restart)(self, setting),
-            _ => self.act(UserActionKind::Set(key, setting.value), setting.is_gesture),
-        }
+    /// Returns the session that the controls get. They show and change the settings at the playhead.
+    pub(super) fn session_at_playhead(&self) -> Session<C> {
+        let playhead = &self.playback.playhead;
+        let current = if self.config().is_live() { config_at(self.config(), playhead.at) } else { self.config().clone() };
+        self.session.at_playhead(current, Some(playhead.clone()))
     }
 
     /// Handles a press in the picture.
@@ -68,13 +63,7 @@ impl<C: LiveLab> Page<C> {
             Press::Menu(Participant::Server(server)) => Some(Selection::Replica(server)),
             Press::Menu(Participant::Client(client)) => Some(Selection::Client(client)),
             Press::Act(action) => {
-                staged.inject(self, action);
-                None
-            }
-            Press::CrashLeader => {
-                if let Some(leader) = self.running_leader() {
-                    staged.inject(self, Action::Crash(leader));
-                }
+                self.session_at_playhead().inject(action);
                 None
             }
         };
@@ -86,26 +75,6 @@ impl<C: LiveLab> Page<C> {
             staged.focus_after_selecting(selected);
         }
         self.selection.set(ControlsState { selected, ..*self.selection });
-    }
-
-    fn running_leader(&self) -> Option<u8> {
-        let panel = self.playback.staged.run()?.model.panels.first()?;
-        panel.running_leader(self.playback.playhead.now())
-    }
-
-    /// Applies a fault, a repair or a changed setting to the live run at the playhead.
-    pub(super) fn act(&self, kind: UserActionKind, is_gesture: bool) {
-        if self.playback.staged.run().is_none() {
-            return;
-        }
-        for action in actions_on_run(&self.session.state, self.action_time(), kind, is_gesture) {
-            self.session.dispatch(action);
-        }
-    }
-
-    pub(super) fn action_time(&self) -> ActionTime {
-        let at = self.playback.playhead.now();
-        ActionTime { at, now: self.playback.rewound_from().max(at) }
     }
 
     pub(super) fn config(&self) -> &C {

@@ -1,22 +1,19 @@
 //! Runs the scene of a simulator lab's page, and moves the playhead through it.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
 use faultline_model::units::tick::Tick;
-use faultline_viz::playback::{Playhead, use_timeline};
+use faultline_platform::browser;
+use faultline_viz::cluster::view_model::ClusterRun;
+use faultline_viz::playback::{Place, Playhead, Rewind, use_timeline};
 use yew::prelude::*;
 
-use super::dispatch::{ActionTime, record_pause, record_progress};
 use super::spec::ClusterRest;
-use super::stage::Rewind;
 use super::staged::{Staged, use_staged};
 use crate::layout::LabLayout;
 use crate::live::{LiveLab, n_user_actions};
 use crate::page_state::autoplay::use_autoplay;
-use crate::page_state::cues::use_has_moved;
+use crate::page_state::cues::{use_has_moved, use_on_cue};
 use crate::page_state::session::Session;
-use crate::page_state::{Mode, Move};
+use crate::page_state::{Action, Mode, Move};
 use crate::rest::Rest;
 
 /// A run and the place in it.
@@ -24,13 +21,12 @@ use crate::rest::Rest;
 pub struct Playback {
     pub staged: Staged,
     pub playhead: Playhead,
-    pub rewind: Rc<Cell<Rewind>>,
 }
 
 impl Playback {
     /// Returns where the run had got to before the user rewound it, or zero.
     pub fn rewound_from(&self) -> Tick {
-        self.rewind.get().from
+        self.playhead.rewind().from
     }
 }
 
@@ -39,27 +35,24 @@ impl Playback {
 pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: &Rest<ClusterRest<C>>) -> Playback {
     let config = &session.config;
     let live_until = config.scenario().live.until;
-    let is_live = live_until.is_some();
-    let paused_at = if is_live { config.scenario().at } else { None };
+    let paused_at = live_until.and(config.scenario().at);
 
     // Undo, navigation and every user action move a live run to the time in its configuration.
     let has_moved = use_has_moved(session, (live_until, paused_at, n_user_actions(config)));
-    let rewind = use_memo((), |()| Cell::new(Rewind::default()));
-    if has_moved {
-        // A paused run may have got further than its playhead.
-        let from = paused_at.and(live_until).unwrap_or_default();
-        // A replayed result stays selected when the pause at its end is recorded.
-        let selected = if from == rewind.get().from { rewind.get().selected } else { None };
-        rewind.set(Rewind { from, selected });
-    }
-
     let previous_playhead = use_mut_ref(|| None::<Playhead>);
     let played_until = if has_moved { None } else { previous_playhead.borrow().as_ref().map(Playhead::now) };
     let staged = use_staged(session, layout, rest, played_until.max(live_until).unwrap_or_default());
 
     let timeline = staged.timeline(config);
     let at = paused_at.or(live_until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
-    let mut playhead = use_timeline(timeline, at, &pause_handler(session, layout, &rewind));
+    let mut playhead = use_timeline(timeline, at, &pause_handler(session, layout));
+    if has_moved {
+        // A paused run may have got further than its playhead.
+        let from = paused_at.and(live_until).unwrap_or_default();
+        // A replayed result stays selected when the pause at its end is recorded.
+        let selected = if from == playhead.rewind().from { playhead.rewind().selected } else { None };
+        playhead.set_rewind(Rewind { from, selected });
+    }
     if has_moved && playhead.is_open_ended() {
         let plays = paused_at.is_none() && layout.mode.runs_on();
         playhead = playhead.jumped(at, plays);
@@ -68,25 +61,21 @@ pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: 
     let playhead = use_autoplay(session, playhead);
     previous_playhead.replace(Some(playhead.clone()));
     use_pause_at_goal(session, &playhead);
+    use_first_read(session, staged.run());
 
-    Playback { staged, playhead, rewind }
+    Playback { staged, playhead }
 }
 
 /// Returns the handler that records where the playhead has come to rest.
-fn pause_handler<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rewind: &Rc<Cell<Rewind>>) -> Callback<Tick> {
-    let session = session.clone();
-    let rewind = rewind.clone();
+fn pause_handler<C: LiveLab>(session: &Session<C>, layout: &LabLayout) -> Callback<Place> {
     // A text or the story editor decides where its live run stops.
     let is_own_run = layout.mode.runs_on() && !layout.mode.is_scripted() && !layout.is_editing();
+    if session.config.is_live() && !is_own_run {
+        return Callback::noop();
+    }
 
-    Callback::from(move |at| {
-        let time = ActionTime { at, now: rewind.get().from.max(at) };
-        session.update_view_state(move |config| {
-            if is_own_run || config.scenario().live.until.is_none() {
-                record_pause(config, time);
-            }
-        });
-    })
+    let session = session.clone();
+    Callback::from(move |place| session.dispatch(Action::Pause(place)))
 }
 
 /// Returns the handler of moves. One that leaves Play first records how far its live run has got.
@@ -95,8 +84,9 @@ pub fn moves_that_keep_progress<C: LiveLab>(session: &Session<C>, playhead: &Pla
     let playhead = playhead.clone();
     session.on_move().reform(move |pressed| {
         if *session.mode() == Mode::Play && matches!(pressed, Move::ListChallenges | Move::ResumeStory) {
-            let Playhead { at, is_playing, .. } = playhead.latest();
-            session.update_view_state(move |config| record_progress(config, at, is_playing));
+            let place = playhead.place();
+            let is_playing = playhead.latest().is_playing;
+            session.dispatch(if is_playing { Action::Advance(place.at) } else { Action::Pause(place) });
         }
         pressed
     })
@@ -109,7 +99,25 @@ fn use_pause_at_goal<C: LiveLab>(session: &Session<C>, playhead: &Playhead) {
     let at = playhead.at;
     use_effect_with(session.mode().is_goal_reached() && playhead.is_open_ended(), move |is_reached| {
         if *is_reached {
-            session.update_view_state(move |config| record_pause(config, ActionTime { at, now: at }));
+            session.dispatch(Action::Pause(Place::latest(at)));
+        }
+    });
+}
+
+/// Advances a new run to the result of its first read, for a user whose runs do not play by themselves.
+#[hook]
+fn use_first_read<C: LiveLab>(session: &Session<C>, run: Option<&ClusterRun>) {
+    let start = session.state.end_of_replaced_run().and(session.config.scenario().live.until);
+    let results = start.and(run).into_iter().flat_map(|run| &run.model.results);
+    let first_read = results.filter(|result| result.is_read).find(|read| Some(read.invoked) >= start);
+    let returned = first_read.map(|read| read.returned);
+
+    let advanced = session.clone();
+    use_on_cue(session, move || {
+        if let Some(returned) = returned
+            && browser::prefers_reduced_motion()
+        {
+            advanced.dispatch(Action::Advance(returned));
         }
     });
 }

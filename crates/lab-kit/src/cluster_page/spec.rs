@@ -4,8 +4,6 @@ use faultline_model::units::tick::Tick;
 use yew::Html;
 
 use super::history_strip::{StripProps, history_strip};
-use super::page::Page;
-use super::restart::{NewSetting, restart};
 use super::stage::{MenuProps, server_menu};
 use crate::controls::Controls;
 use crate::live::{LiveLab, fingerprint};
@@ -46,8 +44,6 @@ pub struct SharedRest<C: LiveLab> {
     pub(super) history: fn(&StripProps) -> Html,
     /// The menu of a server in a live run.
     pub(super) server_menu: fn(&MenuProps) -> Html,
-    /// Changes a setting by starting a new run, which only Play and a story that was taken over do.
-    pub(super) restart: fn(&Page<C>, NewSetting),
     /// Describes the read-outs, which come with the rest's controls.
     pub(super) describe_read_outs: fn(&C, Tick) -> Vec<String>,
 }
@@ -57,7 +53,6 @@ impl<C: LiveLab> SharedRest<C> {
         fingerprint,
         history: history_strip,
         server_menu,
-        restart,
         describe_read_outs: C::describe_read_outs,
     };
 }

@@ -1,6 +1,5 @@
 //! The stage of a simulator lab: the picture, its caption, the history chart and the playback controls.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_model::sim::scenario::Action;
@@ -18,7 +17,7 @@ use faultline_viz::cluster::view_model::Participant;
 use faultline_viz::description::description;
 use faultline_viz::names::Names;
 use faultline_viz::playback::transport::{Progress, transport};
-use faultline_viz::playback::{Playhead, animated};
+use faultline_viz::playback::{Playhead, Rewind, animated};
 use yew::prelude::*;
 
 use super::history_strip::StripProps;
@@ -30,21 +29,11 @@ use crate::why::Why;
 
 const NOW: &str = "Back to now";
 
-/// A visit to an earlier moment of the run.
-#[derive(Clone, Copy, Default)]
-pub struct Rewind {
-    /// Where the run had got to, or zero.
-    pub from: Tick,
-    /// Index of the result that is being replayed.
-    pub selected: Option<usize>,
-}
-
 /// Inputs of the stage. Not generic over the lab.
 pub struct Stage {
     pub canvas: Canvas,
     pub draw: DrawPicture,
     pub playhead: Playhead,
-    pub rewind: Rc<Cell<Rewind>>,
     pub caption: Caption,
     /// Row labels of the history chart.
     pub rows: Rc<[&'static str]>,
@@ -69,7 +58,6 @@ impl Stage {
             canvas,
             draw: C::picture(&page.picture_host()),
             playhead: page.playback.playhead.clone(),
-            rewind: page.playback.rewind.clone(),
             caption,
             rows: Rc::default(),
             has_wide_marks: false,
@@ -78,7 +66,7 @@ impl Stage {
             describe_change: C::describe_change,
             summarise: page.config().summariser(),
             history: None,
-            earlier: page.earlier_runs.shown.clone(),
+            earlier: page.earlier_run.clone(),
             scrubber: None,
             why: page.why.clone(),
         }
@@ -98,8 +86,8 @@ impl Stage {
 
     /// Non-generic body of [`Self::slots`], so that it is compiled only once for all labs.
     fn slots_with(mut self, description: Html) -> PageSlots<'static> {
-        let rewind = self.rewind.clone();
-        let on_press = Callback::from(move |()| rewind.set(Rewind { selected: None, ..rewind.get() }));
+        let playhead = self.playhead.clone();
+        let on_press = Callback::from(move |()| playhead.set_rewind(Rewind { selected: None, ..playhead.rewind() }));
         let progress = self.scrubber.take().map_or_else(|| Progress::Tally(self.tally()), Progress::Scrubber);
         let stage = Rc::new(self);
         let part = |view: fn(&Stage, Tick) -> Html| {
@@ -117,7 +105,7 @@ impl Stage {
     }
 
     fn picture(&self, at: Tick) -> Html {
-        html! { <div class={classes!("living", (at < self.rewind.get().from && self.why.held_at.is_none()).then_some("past"))}>{ (self.draw)(&self.canvas, at) }</div> }
+        html! { <div class={classes!("living", (at < self.playhead.rewind().from && self.why.held_at.is_none()).then_some("past"))}>{ (self.draw)(&self.canvas, at) }</div> }
     }
 
     /// Renders a rule about the picture, which follows the playhead.
@@ -128,7 +116,7 @@ impl Stage {
 
     /// Renders the caption at `at`, and the button that leads back from a rewound run.
     fn caption(&self, at: Tick) -> Html {
-        let Rewind { from: rewound_from, selected } = self.rewind.get();
+        let Rewind { from: rewound_from, selected } = self.playhead.rewind();
         let is_past = at < rewound_from;
         let model = &self.canvas.run.model;
         let replayed_result = selected.filter(|selected| is_past && *selected < model.results.len());
@@ -138,13 +126,13 @@ impl Stage {
         };
 
         let playhead = self.playhead.clone();
-        let rewind = self.rewind.clone();
         memo((text, is_past), move |(text, is_past)| {
             let playhead = playhead.clone();
-            let rewind = rewind.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
                 let plays = false;
-                playhead.jump(rewind.take().from, plays);
+                let reached = playhead.rewind().from;
+                playhead.set_rewind(Rewind::default());
+                playhead.jump(reached, plays);
                 // The pressed button is about to be hidden.
                 browser::focus(".player .play, .player .restart");
             });
@@ -159,10 +147,10 @@ impl Stage {
 
     fn tally(&self) -> Html {
         let canvas = self.canvas.clone();
-        let rewind = self.rewind.clone();
+        let playhead = self.playhead.clone();
         let summarise = self.summarise;
         animated(&self.playhead, move |at| {
-            let now = canvas.instant(at.max(rewind.get().from));
+            let now = canvas.instant(at.max(playhead.rewind().from));
             memo(summarise(now.results(), now.at), |parts| {
                 let part = |(text, is_bad): &(String, bool)| html! { <span class={classes!(is_bad.then_some("bad"))}>{ with_terms(text) }</span> };
                 html! { <p class="felt">{ for parts.iter().map(part) }</p> }

@@ -2,41 +2,36 @@
 
 use std::rc::Rc;
 
-use faultline_model::sim::scenario::Action;
 use faultline_model::units::tick::Tick;
 use faultline_platform::{browser, embed};
-use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::cluster::canvas::Press;
 use faultline_viz::cluster::caption::{CaptionOptions, caption, digest_caption};
 use faultline_viz::cluster::view_model::ClusterRun;
 use faultline_viz::fault_menu::Selection;
 use faultline_viz::names::Names;
-use faultline_viz::playback::Timeline;
+use faultline_viz::playback::{Place, Rewind, Timeline};
 use yew::prelude::*;
 
-use super::dispatch::record_progress;
 use super::page::Page;
 use super::playback::Playback;
 use super::replay_notice;
-use super::restart::may_restart;
 use super::spec::ClusterRest;
-use super::stage::{MenuProps, Rewind, Stage};
+use super::stage::{MenuProps, Stage};
 use super::timeline::LiveTimeline;
 use crate::layout::LabLayout;
 use crate::live::{LiveLab, use_live_run};
-use crate::page_state::session::{OnSet, Session};
+use crate::page_state::session::Session;
+use crate::page_state::Action;
 use crate::rest::Rest;
 use crate::sim::finite::{Caption, FiniteRun};
 use crate::sim::limit::Limit;
 use crate::sim::live_params::config_at;
-use crate::sim::page::{LivePart, PageRun, SimPage, fork_at_playhead};
+use crate::sim::page::{LivePart, PageRun, SimPage};
 use crate::why::RunOnScreen;
 
 /// How long a run's [opening note](crate::live::LiveWords::opening_note) stays: about four seconds on screen.
 const OPENING_LENGTH: Tick = Tick::from_millis(250);
 
-/// An action at the playhead is timed this much later at most, and must count at once even if the run is paused.
-const NEXT_TENTH: Tick = Tick::from_micros(100);
 const FINITE_PROMPT: &str = "Run this scenario. Then press a part of the picture to add a fault or a request.";
 const FIXED_PROMPT: &str = "This scenario has fixed requests and faults. Run it, and see what the settings change.";
 
@@ -117,43 +112,6 @@ impl Staged {
     }
 
     // --- Presses and sliders
-
-    /// Returns the session that the controls get. In a live run, they show and change the settings at the playhead.
-    pub fn session_at_playhead<C: LiveLab>(
-        &self,
-        page: &Page<C>,
-        on_set: OnSet,
-        on_press: &Callback<Press>,
-    ) -> Session<C> {
-        let at = page.playback.playhead.at;
-        let (session, latest) = match self {
-            Staged::Live(_) => {
-                let current = config_at(page.config(), at);
-                let mut keys = C::TIMED_KEYS.to_vec();
-                if may_restart(&page.session.state) {
-                    keys.extend_from_slice(current.restarting_keys());
-                }
-                (page.session.at_playhead(current, keys, on_set), at + NEXT_TENTH)
-            }
-            Staged::Finite(_) | Staged::Loading => (page.session.clone(), at),
-        };
-
-        let actions = self.run().into_iter().flat_map(|run| run.actions.iter());
-        let so_far = actions.take_while(|action| action.at <= latest).cloned().collect();
-        session.with_faults(so_far, on_press.clone())
-    }
-
-    /// Adds a fault, a repair or a request at the playhead.
-    pub fn inject<C: LiveLab>(&self, page: &Page<C>, action: Action) {
-        match self {
-            Staged::Live(_) => {
-                let is_gesture = false;
-                page.act(UserActionKind::Step(action), is_gesture);
-            }
-            Staged::Finite(_) => fork_at_playhead(&page.session, &page.playback.playhead, action),
-            Staged::Loading => {}
-        }
-    }
 
     /// Returns whether an embed's host has hidden the menu of faults, which a live run can do without.
     pub fn is_menu_hidden(&self) -> bool {
@@ -269,12 +227,14 @@ impl Staged {
 /// Returns the handler that records how far a live run has got, before an inquiry moves its playhead back.
 fn hold_handler<C: LiveLab>(session: &Session<C>, playback: &Playback) -> Callback<Tick> {
     let session = session.clone();
-    let rewind = playback.rewind.clone();
+    let playhead = playback.playhead.clone();
+    let until = session.config.scenario().live.until;
 
     Callback::from(move |reached| {
-        rewind.set(Rewind { from: reached, selected: None });
-        let is_playing = false;
-        session.update_view_state(move |config| record_progress(config, reached, is_playing));
+        playhead.set_rewind(Rewind { from: reached, selected: None });
+        if Some(reached) > until {
+            session.dispatch(Action::Pause(Place::latest(reached)));
+        }
     })
 }
 

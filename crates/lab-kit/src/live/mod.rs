@@ -13,7 +13,7 @@
 //! of the simulation because their request times are not known in advance: each waits for a response before its next
 //! request, and a changed setting applies from the next request on. An injected fault is a timed step, and a changed
 //! setting is a timed change (`set=`). Both are in the URL, so a live run is as deterministic as any other and replays
-//! from its URL. A lab may instead have a change [start a new run](LiveRun::restarting_keys). Each user action recomputes
+//! from its URL. A lab may instead have a change [start a new run](crate::settings::setting::Timing::NewRun). Each user action recomputes
 //! the run from the start; `run_cache` hides that latency.
 //!
 //! A lab implements [`LiveRun`], [`LivePicture`] and [`LiveWords`], which together make it a [`LiveLab`].
@@ -54,7 +54,7 @@ pub use report::{live_report, live_summary, static_picture};
 pub use run::{LiveRun, Liveness};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};
 pub use side_by_side::single_value_server;
-pub use standing_faults::standing_faults;
+pub use standing_faults::with_standing_faults;
 pub use unaided::unaided_counts;
 pub use words::{Guarantee, LiveStrings, LiveWords, MONOTONIC_READS, READ_WRITE_GUARANTEES};
 

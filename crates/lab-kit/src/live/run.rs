@@ -21,17 +21,6 @@ pub trait LiveRun: SimConfig {
     /// Simulates the run up to `until`. Each phase is a configuration with the time from which it applies.
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
 
-    /// Returns the keys of the settings whose change in Play starts a new run, instead of applying to this one.
-    fn restarting_keys(&self) -> &'static [&'static str] {
-        &[]
-    }
-
-    /// Prepares the run that follows a change of one of the [`Self::restarting_keys`]. `newest` is the last value saved.
-    /// Returns the time at which that run opens, with the faults that it takes over.
-    fn carry_over(&mut self, _newest: i64) -> Tick {
-        Tick::ZERO
-    }
-
     /// Returns the fingerprint of the traces that [`Self::simulate`] put in its view model.
     fn hash_traces(traces: &[AnyTrace]) -> String;
 

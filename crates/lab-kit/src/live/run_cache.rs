@@ -14,6 +14,7 @@ use faultline_viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
+use crate::settings::setting::Config;
 use super::LiveLab;
 use crate::sim::live_params::{applied_changes, phases};
 use crate::sim::scenario::SimConfig;
@@ -90,10 +91,9 @@ pub fn use_live_run<C: LiveLab>(config: &C, now: Tick, allow_stale: bool) -> Opt
 }
 
 /// Returns the user actions in a configuration, sorted by time.
-pub fn user_actions<C: SimConfig>(config: &C) -> Vec<UserAction> {
-    let scenario = config.scenario();
-    let steps =
-        scenario.steps.iter().map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.action.clone()) });
+pub fn user_actions<C: Config>(config: &C) -> Vec<UserAction> {
+    let steps = config.as_scenario().into_iter().flat_map(|scenario| &scenario.steps);
+    let steps = steps.map(|step| UserAction { at: step.at, kind: UserActionKind::Step(step.action.clone()) });
     let changes = applied_changes(config).into_iter();
     let changes =
         changes.map(|change| UserAction { at: change.at, kind: UserActionKind::Set(change.key, change.value.clone()) });

@@ -6,9 +6,25 @@ use faultline_model::sim::scenario::{Action, Links, Step};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 
+use crate::page_state::next_tenth;
+use crate::sim::live_params::LiveParams;
+use crate::sim::scenario::SimConfig;
+
+/// Returns the scene of a new run that opens at `start`, with the faults that `config`'s run has at `at`.
+pub fn with_standing_faults<C: SimConfig>(mut config: C, at: Tick, start: Tick) -> C {
+    // A fault that was pressed while the run was paused lies just after the playhead.
+    let faults = standing_faults(&config.scenario().steps, next_tenth(at).max(start), config.n_replicas());
+
+    let scenario = config.scenario_mut();
+    scenario.steps = faults.into_iter().map(|fault| Step::once(start, fault)).collect();
+    scenario.live = LiveParams { until: Some(start), changes: Vec::new() };
+    scenario.at = None;
+    config
+}
+
 /// Returns the fewest of `steps` that leave the same crashes, cuts, slowness and skew as those up to `at` do. Faults of
 /// servers from `n_servers` on are left out.
-pub fn standing_faults(steps: &[Step], at: Tick, n_servers: u8) -> Vec<Action> {
+fn standing_faults(steps: &[Step], at: Tick, n_servers: u8) -> Vec<Action> {
     let wanted = FaultState::at(steps, at);
     let mut faults: Vec<Action> = Vec::new();
 

@@ -62,7 +62,7 @@ pub trait LiveWords: SimConfig {
     /// Explains in a sentence or two what the current settings imply.
     fn explain_settings(&self) -> String;
 
-    /// Describes a change to one of the [`SimConfig::TIMED_KEYS`] as a sentence and as a short label for the history chart.
+    /// Describes a change to one of the lab's `TIMED_KEYS` as a sentence and as a short label for the history chart.
     fn describe_change(key: &str, value: &str) -> (String, String);
 
     /// Names these settings in the history chart, if it keeps the end of their run beside the one that replaces it.

@@ -5,6 +5,7 @@
 
 mod access;
 pub mod address_bar;
+mod at_playhead;
 pub mod autoplay;
 pub mod cues;
 mod mode;
@@ -13,6 +14,7 @@ mod presses;
 mod revealed;
 pub mod scene;
 pub mod session;
+mod set;
 mod tab;
 mod url;
 
@@ -20,12 +22,15 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
+use faultline_model::sim::scenario::Action as Fault;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use faultline_platform::embed;
 use faultline_platform::query::{self, QUERY_MAX, QueryWarning};
+use faultline_viz::playback::Place;
 
 pub use self::access::{Access, FAULTS_KEY, Shown};
+pub use self::at_playhead::next_tenth;
 pub use self::mode::{Help, Mode, Move, Phase};
 pub use self::presses::{PressChange, PressableConfig};
 pub use self::tab::Tab;
@@ -115,6 +120,8 @@ pub struct PageState<C> {
     pub(super) n_cues: u32,
     /// The cue of the latest press in the picture, and the part of the run that shows its effect.
     press_effect: Option<(u32, Range<Tick>)>,
+    /// The cue of the latest setting that started a new run, and where the run before it ended.
+    replaced_run: Option<(u32, Tick)>,
     revealed: Vec<&'static str>,
     host: HostOptions,
 }
@@ -125,13 +132,25 @@ pub type Change<C> = Box<dyn FnOnce(&mut C)>;
 /// Anything that changes a [`PageState`].
 pub enum Action<C> {
     Move(Move),
-    /// Changes the scene. Within a gesture (a drag) it joins the current undo step; otherwise it starts a new one.
-    Edit {
+    /// Gives a setting a value in its URL form. Within a gesture (a drag) it joins the current undo step.
+    Set {
+        key: &'static str,
+        value: String,
         is_gesture: bool,
-        change: Change<C>,
+        /// `None` on a page whose controls do not follow a playhead.
+        at: Option<Place>,
     },
-    /// Like `Edit`, and moves a live run to the time that the changed scene names, even if that time is the same.
-    Rerun {
+    /// Adds a fault, a repair or a request to a simulator run.
+    Inject {
+        fault: Fault,
+        at: Place,
+    },
+    /// Records that the playhead of a simulator run has come to rest.
+    Pause(Place),
+    /// Records that a live run has played to a time, and plays on.
+    Advance(Tick),
+    /// Changes the scene in a way that is particular to a lab's editor. A gesture joins the current undo step.
+    Edit {
         is_gesture: bool,
         change: Change<C>,
     },
@@ -251,15 +270,15 @@ impl<C: Config> PageState<C> {
     fn apply(&mut self, action: Action<C>) {
         match action {
             Action::Move(pressed) => self.apply_move(pressed),
+            Action::Set { key, value, is_gesture, at } => self.set(key, value, is_gesture, at),
+            Action::Inject { fault, at } => self.inject(fault, at),
+            Action::Pause(place) => self.pause(place),
+            Action::Advance(to) => self.advance(to),
             Action::Edit { is_gesture, change } => {
                 let mut scene = self.scene().clone();
                 scene.clear_fingerprint();
                 change(&mut scene);
                 self.edit(scene, is_gesture);
-            }
-            Action::Rerun { is_gesture, change } => {
-                self.apply(Action::Edit { is_gesture, change });
-                self.n_cues += 1;
             }
             Action::Press { at, change } => self.press(at, change),
             Action::Restart(scene) => {
@@ -271,7 +290,11 @@ impl<C: Config> PageState<C> {
                 self.n_cues = n_cues;
             }
             Action::OpenInPlay(scene) => self.open_in_play(scene, Cause::Move),
-            Action::UpdateView(change) => self.update_view(change),
+            Action::UpdateView(change) => {
+                let mut scene = self.scene().clone();
+                change(&mut scene);
+                self.update_view(scene);
+            }
             Action::Open(query) => self.open(&query),
         }
     }
@@ -301,10 +324,7 @@ impl<C: Config> PageState<C> {
     ///
     /// While a text describes one run, a change that alters the run counts as an edit, and is ignored if it would move
     /// the end of a live run.
-    fn update_view(&mut self, change: Change<C>) {
-        let mut scene = self.scene().clone();
-        change(&mut scene);
-
+    fn update_view(&mut self, scene: C) {
         let may_run_change = self.mode().runs_on() && !self.mode().is_prediction();
         if may_run_change || scene::is_same(&scene, self.scene()) {
             self.history.present.scene = scene;

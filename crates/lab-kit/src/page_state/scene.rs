@@ -92,7 +92,7 @@ fn differs_only_in<C: Config>(one: &C, other: &C, keys: &str) -> bool {
 }
 
 /// Returns a setting's value in its URL form, or nothing if the lab has no such setting.
-fn value<C: Config>(config: &C, key: &str) -> String {
+pub(super) fn value<C: Config>(config: &C, key: &str) -> String {
     C::SETTINGS.iter().find(|row| row.key == key).map(|row| row.value.write(config)).unwrap_or_default()
 }
 

@@ -13,11 +13,12 @@ use faultline_ui::memo::MemoKey;
 use faultline_ui::slider::Drag;
 use faultline_ui::text_field::InputValue;
 use faultline_viz::cluster::actions::UserAction;
-use faultline_viz::cluster::canvas::Press;
+use faultline_viz::playback::{PlaySegment, Playhead};
 use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
-use super::{Access, Action, Cause, HostOptions, Mode, Move, PageState, scene};
+use super::{Access, Action, Cause, HostOptions, Mode, Move, PageState, next_tenth, scene};
+use crate::live::user_actions;
 use crate::settings::setting::Config;
 
 /// The page's state as a Yew reducer.
@@ -44,9 +45,6 @@ pub enum Guest {
     Editor,
 }
 
-/// Receives a setting's key and its new value.
-pub type OnSet = Callback<(&'static str, InputValue)>;
-
 /// Handle to the state of a lab's page.
 #[derive(Clone)]
 pub struct Session<C: Config> {
@@ -62,10 +60,8 @@ pub struct Session<C: Config> {
     pub drag: Drag,
     /// The keys of the settings that the current and the next story step change.
     highlighted: Vec<&'static str>,
-    /// In a live run, the keys of the settings whose change applies from the playhead on, and its handler.
-    timed: Option<(Vec<&'static str>, OnSet)>,
-    /// In a simulator lab, the faults and setting changes up to the playhead, and the handler for a press.
-    faults: (Rc<[UserAction]>, Callback<Press>),
+    /// The playhead of the run, if the controls act at it.
+    playhead: Option<Playhead>,
     store: UseReducerDispatcher<Store<C>>,
     /// Cached, because several views ask for it.
     memo_key: OnceCell<MemoKey>,
@@ -145,46 +141,35 @@ impl<C: Config> Session<C> {
         self.memo_key.get_or_init(|| MemoKey::new(ControlInputs::new(self))).clone()
     }
 
-    /// Returns the session as the controls of a live run see it: `current` has the values at the playhead, and
-    /// [`Self::set`] passes changes of the settings `keys` to `on_set`.
-    pub fn at_playhead(&self, current: C, keys: Vec<&'static str>, on_set: OnSet) -> Self {
-        Session { config: current, timed: Some((keys, on_set)), memo_key: OnceCell::new(), ..self.clone() }
-    }
-
-    /// Returns the session with what [`Self::actions_so_far`] and [`Self::act`] need.
-    pub fn with_faults(self, so_far: Rc<[UserAction]>, on_press: Callback<Press>) -> Self {
-        Session { faults: (so_far, on_press), ..self }
+    /// Returns the session as the controls beside a run see it. `current` has the settings at the playhead.
+    pub fn at_playhead(&self, current: C, playhead: Option<Playhead>) -> Self {
+        Session { config: current, playhead, memo_key: OnceCell::new(), ..self.clone() }
     }
 
     /// Returns the faults and setting changes up to the playhead.
-    pub fn actions_so_far(&self) -> &[UserAction] {
-        &self.faults.0
+    pub fn actions_so_far(&self) -> Vec<UserAction> {
+        let at = self.playhead.as_ref().map_or(Tick::ZERO, |playhead| playhead.at);
+        // An action in a live run lies just after the playhead, and must count at once even if the run is paused.
+        let latest = if self.config.is_live() { next_tenth(at) } else { at };
+
+        let mut actions = user_actions(self.state.scene());
+        actions.retain(|action| action.at <= latest);
+        actions
     }
 
-    /// Injects or repairs a fault at the playhead, as a press in the picture does.
-    pub fn act(&self, fault: Fault) {
-        self.faults.1.emit(Press::Act(fault));
-    }
-
-    /// Crashes the server that leads at the playhead, if one is running.
-    pub fn crash_leader(&self) {
-        self.faults.1.emit(Press::CrashLeader);
-    }
-
-    /// Sets the setting `key` to a value in its URL form. An invalid value changes nothing.
-    ///
-    /// In a live run, the handler is [`Page::set`](crate::cluster_page::Page::set).
-    pub fn set(&self, key: &'static str, input: InputValue) {
-        match &self.timed {
-            Some((keys, on_set)) if keys.contains(&key) => on_set.emit((key, input)),
-            _ => self.change(input.is_gesture, move |config| {
-                if let Some(setting) = C::SETTINGS.iter().find(|setting| setting.key == key) {
-                    // The control has already validated the text.
-                    let _ = setting.value.read(config, &input.text);
-                    config.follow_edit(key);
-                }
-            }),
+    /// Adds a fault, a repair or a request at the playhead. A finite scenario then plays its consequences.
+    pub fn inject(&self, fault: Fault) {
+        let Some(playhead) = &self.playhead else { return };
+        let at = playhead.place();
+        if !playhead.is_open_ended() {
+            playhead.request_segment(PlaySegment { from: Some(at.at), until: None, lasts_ms: None });
         }
+        self.dispatch(Action::Inject { fault, at });
+    }
+
+    /// Sets the setting `key` to a value in its URL form. [`PageState::reduce`] decides when that takes effect.
+    pub fn set(&self, key: &'static str, InputValue { text: value, is_gesture }: InputValue) {
+        self.dispatch(Action::Set { key, value, is_gesture, at: self.playhead.as_ref().map(Playhead::place) });
     }
 
     /// Replaces the scene. Undoable.
@@ -261,8 +246,7 @@ pub fn use_session<C: Config>() -> Session<C> {
         is_user_edit: state.cause == Cause::Edit,
         drag,
         highlighted: highlighted_keys(&state),
-        timed: None,
-        faults: Default::default(),
+        playhead: None,
         store: store.dispatcher(),
         memo_key: OnceCell::new(),
         state,

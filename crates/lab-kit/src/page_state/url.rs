@@ -165,6 +165,7 @@ impl<C: Config> PageState<C> {
             cause: Cause::Link,
             n_cues: 0,
             press_effect: None,
+            replaced_run: None,
             revealed: Vec::new(),
             host,
         }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use faultline_viz::playback::Place;
 use faultline_model::units::tick::Tick;
 use faultline_ui::memo::{Identity, MemoKey};
 use faultline_ui::widgets::{dynamic_text, panel};
@@ -90,7 +91,7 @@ pub fn use_paced_timeline_page<C: Config>(
 ) -> TimelinePage {
     let on_stop = {
         let session = session.clone();
-        Callback::from(move |at: Tick| session.update_view_state(move |config| (spec.at.set)(config, at)))
+        Callback::from(move |Place { at, .. }| session.update_view_state(move |config| (spec.at.set)(config, at)))
     };
     let playhead = use_timeline(timeline, (spec.at.get)(&session.config), &on_stop);
     let playhead = use_autoplay(session, playhead);

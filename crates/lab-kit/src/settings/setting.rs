@@ -21,6 +21,7 @@ use faultline_platform::query_values::{
 };
 
 use super::service_inputs::ServiceInputs;
+use crate::sim::scenario::Scenario;
 
 /// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
 pub type EmbedOption = (&'static str, &'static str);
@@ -159,6 +160,19 @@ pub enum Control {
     Hidden,
 }
 
+/// When a control's new value takes effect.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Timing {
+    /// From the start of the run, which is simulated again.
+    FromStart,
+    /// Likewise, and the scene first records the playhead, at which the run then resumes.
+    Resume,
+    /// From the playhead of a live run on. The link records it: `set=69.1ms r=2`.
+    FromPlayhead,
+    /// In a new live run that [carries on](Config::carry_over) from this one, so that no request straddles the change.
+    NewRun,
+}
+
 /// A lab's configuration: a settings table, plus the trace fingerprint that a shared URL carries.
 pub trait Config: Clone + PartialEq + Default + 'static {
     /// The lab's id in URLs and in `content/`.
@@ -169,6 +183,33 @@ pub trait Config: Clone + PartialEq + Default + 'static {
 
     /// The lab's form for the user's own service, if it has one.
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = None;
+
+    /// The settings that can change during a live run.
+    const TIMED_KEYS: &'static [&'static str] = &[];
+
+    /// Returns the seed, the steps and the playhead, if the lab runs on the simulator.
+    fn as_scenario(&self) -> Option<&Scenario> {
+        None
+    }
+
+    fn as_scenario_mut(&mut self) -> Option<&mut Scenario> {
+        None
+    }
+
+    /// Returns whether the run goes on for as long as the user watches it.
+    fn is_live(&self) -> bool {
+        self.as_scenario().is_some_and(|scenario| scenario.live.until.is_some())
+    }
+
+    /// Returns when a new value of the setting `key` takes effect in this scene.
+    fn timing(&self, key: &str) -> Timing {
+        if self.is_live() && Self::TIMED_KEYS.contains(&key) { Timing::FromPlayhead } else { Timing::FromStart }
+    }
+
+    /// Returns the scene of a [new run](Timing::NewRun) that has the settings of `next`, and follows this one at a time.
+    fn carry_over(&self, next: Self, _at: Tick) -> Self {
+        next
+    }
 
     /// Returns the fingerprint of the trace that the URL's author saw.
     fn fingerprint(&self) -> &Option<String>;
@@ -186,6 +227,12 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     /// setting's value.
     fn evades_lock(&self, _before: &Self, _key: &str) -> bool {
         false
+    }
+
+    /// Gives a setting a value in its URL form. Returns whether there is such a setting, and it has accepted the value.
+    fn set(&mut self, key: &str, value: &str) -> bool {
+        let setting = Self::SETTINGS.iter().find(|setting| setting.key == key);
+        setting.is_some_and(|setting| setting.value.read(self, value).is_ok())
     }
 
     /// Parses a query string. Never fails: invalid input produces warnings.

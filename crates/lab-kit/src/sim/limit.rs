@@ -5,7 +5,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::query::QUERY_MAX;
 
 use super::live_params::CHANGES_MAX;
-use super::scenario::SimConfig;
+use crate::settings::setting::Config;
 
 /// The length at which a run's query is full, in bytes. It leaves room for one press, a playhead and a fingerprint.
 pub const FULL_QUERY: usize = QUERY_MAX - 1_000;
@@ -26,8 +26,8 @@ impl Limit {
     }
 
     /// Returns the limit that a run's steps and settings have reached.
-    pub fn of_size<C: SimConfig>(config: &C) -> Option<Limit> {
-        let scenario = config.scenario();
+    pub fn of_size<C: Config>(config: &C) -> Option<Limit> {
+        let scenario = config.as_scenario()?;
         if scenario.steps.len() >= STEPS_MAX {
             return Some(Limit::Steps);
         }

@@ -13,7 +13,7 @@ use faultline_platform::query::truncate;
 use faultline_platform::query_values::parse_duration_in;
 
 use super::scenario::SimConfig;
-use crate::settings::setting::{Control, Setting, SettingValue, state_row};
+use crate::settings::setting::{Config, Control, Setting, SettingValue, state_row};
 
 /// The end of a live run: the latest time that a step may have.
 const END: Tick = faultline_model::sim::scenario::AT_MAX;
@@ -128,10 +128,10 @@ fn parse<C: SimConfig>(text: &str) -> Result<SettingChange, String> {
 }
 
 /// Returns the configuration in effect at `at`.
-pub fn config_at<C: SimConfig>(config: &C, at: Tick) -> C {
+pub fn config_at<C: Config>(config: &C, at: Tick) -> C {
     let mut current = config.clone();
-    for change in config.scenario().live.changes.iter().filter(|change| change.at <= at) {
-        apply(&mut current, change);
+    for change in timed_changes(config).iter().filter(|change| change.at <= at) {
+        current.set(change.key, &change.value);
     }
     current
 }
@@ -141,28 +141,21 @@ pub fn phases<C: SimConfig>(config: &C) -> Vec<(Tick, C)> {
     let mut all = vec![(Tick::ZERO, config.clone())];
     for change in &config.scenario().live.changes {
         let mut next = all[all.len() - 1].1.clone();
-        apply(&mut next, change);
+        next.set(change.key, &change.value);
         all.push((change.at, next));
     }
     all
 }
 
-/// Returns the timed changes that take effect.
-pub fn applied_changes<C: SimConfig>(config: &C) -> Vec<&SettingChange> {
+fn timed_changes<C: Config>(config: &C) -> &[SettingChange] {
+    config.as_scenario().map_or(&[], |scenario| &scenario.live.changes)
+}
+
+/// Returns the timed changes that take effect. The other settings may not allow a value.
+pub fn applied_changes<C: Config>(config: &C) -> Vec<&SettingChange> {
     // This runs on every render, and most runs have no change to copy the configuration for.
     let mut current = Cow::Borrowed(config);
-    config.scenario().live.changes.iter().filter(|change| apply(current.to_mut(), change)).collect()
-}
-
-/// Applies a change, unless the other settings do not allow its value. Returns whether it did.
-fn apply<C: SimConfig>(config: &mut C, change: &SettingChange) -> bool {
-    set(config, change.key, &change.value)
-}
-
-/// Gives a setting a value, and returns whether there is such a setting and it has accepted the value.
-pub fn set<C: SimConfig>(config: &mut C, key: &str, value: &str) -> bool {
-    let setting = C::SETTINGS.iter().find(|setting| setting.key == key);
-    setting.is_some_and(|setting| setting.value.read(config, value).is_ok())
+    timed_changes(config).iter().filter(|change| current.to_mut().set(change.key, &change.value)).collect()
 }
 
 /// Returns the lab's initial live configuration.

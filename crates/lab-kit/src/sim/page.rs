@@ -8,10 +8,9 @@ use faultline_ui::memo::{Memo, MemoKey};
 use faultline_ui::widgets::placeholder;
 use faultline_viz::cluster::view_model::ClusterRun;
 use faultline_viz::fault_menu::{ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls};
-use faultline_viz::playback::{PlaySegment, Playhead};
+use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
-use super::panels::forked;
 use super::scenario::SimConfig;
 use super::system::System;
 use crate::layout::LabLayout;
@@ -46,17 +45,6 @@ pub struct LivePart<C> {
     pub run: ClusterRun,
     /// Where the run had got to before the user rewound it, or zero.
     pub rewound_from: Tick,
-}
-
-/// Forks a finite scenario with `action` at the playhead, and plays the consequences.
-pub fn fork_at_playhead<C: SimConfig>(session: &Session<C>, playhead: &Playhead, action: Action) {
-    let at = playhead.now();
-    playhead.request_segment(PlaySegment { from: Some(at), until: None, lasts_ms: None });
-    session.change(false, move |config| {
-        let scenario = config.scenario_mut();
-        scenario.steps = forked(&scenario.steps, at, action);
-        scenario.at = Some(at);
-    });
 }
 
 impl<C: SimConfig> SimPage<C> {
@@ -107,8 +95,7 @@ impl<C: SimConfig> SimPage<C> {
     /// Returns a callback that forks the finite scenario with an action at the playhead.
     pub fn on_action(&self) -> Callback<Action> {
         let session = self.session.clone();
-        let playhead = self.playhead.clone();
-        Callback::from(move |action| fork_at_playhead(&session, &playhead, action))
+        Callback::from(move |action| session.inject(action))
     }
 
     /// Renders the menu of faults and requests for the selection in a finite scenario, followed by `more`.

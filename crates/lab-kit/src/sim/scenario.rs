@@ -21,14 +21,17 @@ pub struct Scenario {
 }
 
 /// The configuration of a simulator lab.
-pub trait SimConfig: Config + Default {
-    /// The settings whose change applies from the playhead on. Changing any other one reruns a live run from its start.
-    const TIMED_KEYS: &'static [&'static str];
+pub trait SimConfig: Config {
     /// The unencoded query string of the initial live run ([`crate::live`]).
     const LIVE_QUERY: &'static str;
 
-    fn scenario(&self) -> &Scenario;
-    fn scenario_mut(&mut self) -> &mut Scenario;
+    fn scenario(&self) -> &Scenario {
+        self.as_scenario().expect("a simulator lab uses `scenario_field!`")
+    }
+
+    fn scenario_mut(&mut self) -> &mut Scenario {
+        self.as_scenario_mut().expect("a simulator lab uses `scenario_field!`")
+    }
 
     /// Returns the number of replicas.
     fn n_replicas(&self) -> u8;
@@ -50,16 +53,18 @@ pub trait SimConfig: Config + Default {
     }
 }
 
-/// Implements the scenario accessors of [`SimConfig`] for a field: `scenario_field!(scenario);`.
+/// Implements the scenario and fingerprint accessors of [`Config`] for a field: `scenario_field!(scenario);`.
 #[macro_export]
 macro_rules! scenario_field {
     ($field:ident) => {
-        fn scenario(&self) -> &$crate::sim::scenario::Scenario {
-            &self.$field
+        $crate::fingerprint_field!($field.trace);
+
+        fn as_scenario(&self) -> Option<&$crate::sim::scenario::Scenario> {
+            Some(&self.$field)
         }
 
-        fn scenario_mut(&mut self) -> &mut $crate::sim::scenario::Scenario {
-            &mut self.$field
+        fn as_scenario_mut(&mut self) -> Option<&mut $crate::sim::scenario::Scenario> {
+            Some(&mut self.$field)
         }
     };
 }

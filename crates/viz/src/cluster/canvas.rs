@@ -131,8 +131,6 @@ pub enum Press {
     Act(Action),
     /// The menu of further actions for a server or client.
     Menu(Participant),
-    /// A button beside the picture, which does not know who leads at the playhead.
-    CrashLeader,
 }
 
 /// What a system's picture is to assistive technology.

@@ -13,6 +13,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
+use super::Place;
 use super::timeline::Timeline;
 
 /// Minimum and maximum interval between renders during playback, in milliseconds.
@@ -48,6 +49,15 @@ pub struct PlaySegment {
     pub lasts_ms: Option<u64>,
 }
 
+/// A visit to an earlier moment of a run.
+#[derive(Clone, Copy, Default)]
+pub struct Rewind {
+    /// Where the run had got to, or zero.
+    pub from: Tick,
+    /// Index of the result that is being replayed.
+    pub selected: Option<usize>,
+}
+
 /// An animation callback. It receives the time, and whether motion is reduced.
 pub type FrameCallback = Box<dyn Fn(Tick, bool)>;
 
@@ -58,6 +68,7 @@ pub struct PlaybackClock {
     /// The position last given by or reported to the caller.
     pub synced_at: Cell<Option<Tick>>,
     pub is_playing: Cell<bool>,
+    pub rewind: Cell<Rewind>,
     is_reduced_motion: Cell<bool>,
     /// The speed that the user chose, in simulated microseconds per second.
     pub speed: Cell<Option<u64>>,
@@ -73,7 +84,7 @@ pub struct PlaybackClock {
     segment: Cell<Option<(Tick, u64)>>,
     /// A time at which playback pauses, if the callback agrees then. It lasts until the next render.
     pub breakpoint: RefCell<Option<(Tick, Callback<(), bool>)>>,
-    on_rest: RefCell<Callback<Tick>>,
+    on_rest: RefCell<Callback<Place>>,
     rest_timer: RefCell<Option<Timeout>>,
     frame: Cell<Option<i32>>,
     on_frame: RefCell<Option<OnFrame>>,
@@ -101,7 +112,7 @@ impl PlaybackClock {
     }
 
     /// Updates the clock for a new render, and seeks if `at` has changed.
-    pub fn begin_rendering(self: &Rc<Self>, timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Tick>) {
+    pub fn begin_rendering(self: &Rc<Self>, timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Place>) {
         // A run that takes time to compute arrives after its playhead, which the run before may have cut short.
         let was_cut_short = !self.is_playing.get() && self.at.get() == self.end() && at > self.end();
         self.timeline.replace(Some(timeline));
@@ -203,6 +214,10 @@ impl PlaybackClock {
         self.timeline.borrow().clone().unwrap_or_else(|| Rc::new(Tick::ZERO))
     }
 
+    pub fn place(&self) -> Place {
+        Place { at: self.at.get(), reached: self.at.get().max(self.rewind.get().from) }
+    }
+
     pub fn end(&self) -> Tick {
         self.timeline().end()
     }
@@ -269,12 +284,12 @@ impl PlaybackClock {
 
     /// Reports the position to the caller, unless the playhead moves again soon.
     pub fn settle(&self) {
-        let at = self.at.get();
+        let place = self.place();
         let on_rest = self.on_rest.borrow().clone();
-        if !IS_BROWSER || self.synced_at.get() == Some(at) {
+        if !IS_BROWSER || self.synced_at.get() == Some(place.at) {
             return;
         }
-        *self.rest_timer.borrow_mut() = Some(Timeout::new(REST_MS, move || on_rest.emit(at)));
+        *self.rest_timer.borrow_mut() = Some(Timeout::new(REST_MS, move || on_rest.emit(place)));
     }
 
     pub fn cancel_frame(&self) {

@@ -25,7 +25,7 @@ use faultline_ui::memo::MemoKey;
 use yew::prelude::*;
 
 pub use self::animated::animated;
-pub use self::clock::PlaySegment;
+pub use self::clock::{PlaySegment, Rewind};
 use self::clock::PlaybackClock;
 use self::timeline::Clip;
 pub use self::timeline::Timeline;
@@ -43,16 +43,32 @@ pub struct Playhead {
     clock: Rc<PlaybackClock>,
 }
 
+/// Where the user is in a run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Place {
+    /// The playhead.
+    pub at: Tick,
+    /// How far the run has advanced. It is after `at` while the run is rewound.
+    pub reached: Tick,
+}
+
+impl Place {
+    /// Returns the place in a run that is not rewound.
+    pub fn latest(at: Tick) -> Place {
+        Place { at, reached: at }
+    }
+}
+
 /// Returns a shared playhead for these runs. It seeks whenever `at` changes, and `on_rest` receives any other position
 /// at which it stops.
 #[hook]
-pub fn use_playhead(indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Tick>) -> Playhead {
+pub fn use_playhead(indexes: &[Rc<TraceIndex>], at: Tick, on_rest: &Callback<Place>) -> Playhead {
     use_timeline(Rc::new(indexes.to_vec()), at, on_rest)
 }
 
 /// Like [`use_playhead`], for any timeline.
 #[hook]
-pub fn use_timeline(timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Tick>) -> Playhead {
+pub fn use_timeline(timeline: Rc<dyn Timeline>, at: Tick, on_rest: &Callback<Place>) -> Playhead {
     let clock = use_memo((), |()| PlaybackClock::default());
     *clock.update.borrow_mut() = Some(use_force_update());
     {
@@ -139,6 +155,19 @@ impl Playhead {
     /// Returns the current position, which may be newer than the last render.
     pub fn now(&self) -> Tick {
         self.clock.at.get()
+    }
+
+    /// Returns the current position, with how far the run has advanced.
+    pub fn place(&self) -> Place {
+        self.clock.place()
+    }
+
+    pub fn rewind(&self) -> Rewind {
+        self.clock.rewind.get()
+    }
+
+    pub fn set_rewind(&self, rewind: Rewind) {
+        self.clock.rewind.set(rewind);
     }
 
     /// Pauses and seeks to `at`.

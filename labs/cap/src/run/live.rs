@@ -56,15 +56,6 @@ impl LiveRun for CapConfig {
         }
     }
 
-    fn restarting_keys(&self) -> &'static [&'static str] {
-        if self.workload == Workload::Value { &["side"] } else { &[] }
-    }
-
-    /// The first round has no faults, so that every server has a value.
-    fn carry_over(&mut self, _: i64) -> Tick {
-        register::round_length(self)
-    }
-
     fn hash_traces(traces: &[AnyTrace]) -> String {
         combined_fingerprint(traces.iter().map(|trace| {
             if trace.is::<Trace<CasPaxos>>() {

@@ -63,7 +63,7 @@ fn system_option(session: &Session<CapConfig>, name: &'static str, value: &'stat
 /// Renders the switch that partitions and heals the network.
 fn network_switch(session: &Session<CapConfig>) -> Html {
     let config = &session.config;
-    let actions = session.actions_so_far();
+    let actions = &session.actions_so_far();
     let n_servers = if config.scenario.live.until.is_some() { LIVE_NODES } else { config.nodes };
     let is_split = is_partitioned(actions, NEVER, n_servers) || connected_groups(actions, NEVER, n_servers).len() > 1;
     let is_healthy = !has_cut_link(actions, NEVER, n_servers);
@@ -83,7 +83,7 @@ fn network_switch(session: &Session<CapConfig>) -> Html {
 
 fn act(session: &Session<CapConfig>, action: Action) -> Callback<Event> {
     let session = session.clone();
-    Callback::from(move |_| session.act(action.clone()))
+    Callback::from(move |_| session.inject(action.clone()))
 }
 
 struct RadioOption {

@@ -9,7 +9,7 @@ use faultline_lab_kit::settings::setting::{
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::leaderless::{Leaderless, Repair};
 use faultline_model::protocols::multi_leader::MultiLeader;
 use faultline_model::protocols::single_leader::{Failover, SingleLeader};
@@ -160,10 +160,7 @@ impl FamiliesConfig {
 }
 
 impl SimConfig for FamiliesConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["acks", "w", "r"];
     const LIVE_QUERY: &'static str = "live=190ms&between=20ms&acks=0&clients=turns&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         SITES
@@ -229,7 +226,9 @@ impl Config for FamiliesConfig {
         live_params::changes_setting(),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = &["acks", "w", "r"];
+
+    scenario_field!(scenario);
 }
 
 /// Returns the label of an on/off setting.

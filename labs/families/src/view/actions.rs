@@ -1,13 +1,10 @@
 //! What a press in the picture does: run a case, crash a server, or change a live run at the playhead.
 
-use faultline_lab_kit::cluster_page::dispatch::{ActionTime, live_actions};
-use faultline_lab_kit::live::UserActionKind;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sim::live_params::config_at;
 use faultline_model::sim::scenario::{Action, Links, STEPS_MAX, Step};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
-use faultline_ui::text_field::InputValue;
 use faultline_viz::playback::{PlaySegment, Playhead};
 use yew::Callback;
 
@@ -27,6 +24,13 @@ impl Actions {
         Callback::from(move |value| handle(&actions, value))
     }
 
+    /// Returns the session as the controls see it. In a live run, they show and change the settings at the playhead.
+    pub fn session_at_playhead(&self) -> Session<FamiliesConfig> {
+        let Actions { session, playhead } = self;
+        let config = if playhead.is_open_ended() { config_at(&session.config, playhead.at) } else { session.config.clone() };
+        session.at_playhead(config, Some(playhead.clone()))
+    }
+
     pub fn run_case(&self, case: Case) {
         self.replay(case.applied_to(&config_at(&self.session.config, self.playhead.now())));
     }
@@ -34,9 +38,8 @@ impl Actions {
     /// Crashes or restarts a server: in a live run at the playhead, and otherwise for the whole run.
     pub fn toggle_server(&self, (server, is_down): (u8, bool)) {
         let fault = if is_down { Action::Restart(server) } else { Action::Crash(server) };
-        let is_gesture = false;
         match self.session.config.scenario.live.until {
-            Some(_) => self.act_live(UserActionKind::Step(fault), is_gesture),
+            Some(_) => self.session_at_playhead().inject(fault),
             None => self.replay(with_server(&self.session.config, server, is_down)),
         }
     }
@@ -45,21 +48,7 @@ impl Actions {
     pub fn toggle_partition(&self, is_partitioned: bool) {
         let sides = vec![vec![Endpoint::Replica(0)], vec![Endpoint::Replica(1), Endpoint::Replica(2)]];
         let fault = if is_partitioned { Action::Heal(None) } else { Action::Partition(Links::Between(sides)) };
-        let is_gesture = false;
-        self.act_live(UserActionKind::Step(fault), is_gesture);
-    }
-
-    /// Changes a setting of a live run at the playhead.
-    pub fn set_live(&self, (key, input): (&'static str, InputValue)) {
-        self.act_live(UserActionKind::Set(key, input.text), input.is_gesture);
-    }
-
-    fn act_live(&self, kind: UserActionKind, is_gesture: bool) {
-        let at = self.playhead.now();
-        let time = ActionTime { at, now: self.session.config.scenario.live.until.unwrap_or_default().max(at) };
-        for action in live_actions(&self.session.state, time, kind, is_gesture) {
-            self.session.dispatch(action);
-        }
+        self.session_at_playhead().inject(fault);
     }
 
     fn replay(&self, scene: FamiliesConfig) {

@@ -14,8 +14,6 @@ use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::page_state::{Mode, scene};
 use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::sim::limit::Limit;
-use faultline_lab_kit::sim::live_params::config_at;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
 use faultline_platform::embed;
@@ -73,7 +71,7 @@ pub fn FamiliesLab() -> Html {
         use_memo((linked_run, fingerprint_of.is_some()), |(config, _)| Some(fingerprint_of?(config.as_ref()?)));
 
     let actions = Actions { session: session.clone(), playhead: playhead.clone() };
-    let current = session_at_playhead(&actions);
+    let current = actions.session_at_playhead();
     let scores = use_scores(&current.config);
     let scorecard = use_scorecard(&current, &actions, &scores);
     let props = FamiliesTabProps {
@@ -119,16 +117,6 @@ pub fn FamiliesLab() -> Html {
         ..PageSlots::default()
     };
     layout.view(&session, page)
-}
-
-/// Returns the session as the controls see it. In a live run, they show and change the settings at the playhead.
-fn session_at_playhead(actions: &Actions) -> Session<FamiliesConfig> {
-    let Actions { session, playhead } = actions;
-    if !playhead.is_open_ended() {
-        return session.clone();
-    }
-    let config = config_at(&session.config, playhead.at);
-    session.at_playhead(config, FamiliesConfig::TIMED_KEYS.to_vec(), actions.handler(Actions::set_live))
 }
 
 /// Another run could answer an open question, or would answer a different one.

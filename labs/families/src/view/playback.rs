@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_viz::playback::Place;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::cues::use_has_moved;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::units::tick::Tick;
-use faultline_viz::playback::{Playhead, Timeline, use_timeline};
+use faultline_viz::playback::{Playhead, Rewind, Timeline, use_timeline};
 use yew::prelude::*;
 
 use crate::run::comparison::{Comparison, horizon};
@@ -33,9 +34,10 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
     let at = configured_at.unwrap_or(end);
     let on_rest = {
         let session = session.clone();
-        Callback::from(move |at| session.update_view_state(move |config| rest_at(config, at, end)))
+        Callback::from(move |Place { at, .. }| session.update_view_state(move |config| rest_at(config, at, end)))
     };
     let playhead = use_timeline(comparison.clone(), at, &on_rest);
+    playhead.set_rewind(Rewind { from: until.unwrap_or_default(), selected: None });
     let playhead = if has_moved && is_live {
         let plays = scenario.at.is_none() && session.mode().runs_on();
         playhead.jumped(at, plays)

@@ -8,7 +8,7 @@ use faultline_lab_kit::settings::setting::{
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::membership::formulas::{Intervals, shortest_suspicion};
 use faultline_model::protocols::membership::large_cluster::NODES_MAX;
 use faultline_model::protocols::membership::{Detector, Membership, Swim};
@@ -163,11 +163,8 @@ impl MembershipConfig {
 }
 
 impl SimConfig for MembershipConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["silence"];
     const LIVE_QUERY: &'static str =
         "live=300ms&watch=monitor&every=100ms&silence=250ms&lat=65ms..85ms&loss=10&seed=4&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.servers
@@ -276,7 +273,9 @@ impl Config for MembershipConfig {
         row("watch", strings::WATCHER, &ChoiceSetting { lens: lens!(watcher), choices: WATCHERS, name: watcher_label }),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = &["silence"];
+
+    scenario_field!(scenario);
 }
 
 fn detector_label(detector: DetectorKind) -> &'static str {

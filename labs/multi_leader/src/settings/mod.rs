@@ -9,7 +9,7 @@ use faultline_lab_kit::settings::setting::{
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
 use faultline_model::protocols::version::{Dot, VersionVector};
 use faultline_model::sim::latency::Latency;
@@ -256,10 +256,7 @@ impl MultiConfig {
 }
 
 impl SimConfig for MultiConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["gap", "conflicts"];
     const LIVE_QUERY: &'static str = "live=156ms&followers=0&between=0ms&lat=10ms&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.sites * (1 + self.followers)
@@ -361,7 +358,9 @@ impl Config for MultiConfig {
         live_params::changes_setting(),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = &["gap", "conflicts"];
+
+    scenario_field!(scenario);
 }
 
 /// Returns the label of a workload.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::live::{
     ClientHistory, CompletedOp, Counter, LiveRun, LiveViewModel, LiveWords, Panel, Participant, REFUSED, ServerView,
     TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, participant_name, trace_fingerprint,
@@ -72,16 +73,6 @@ impl LiveRun for QuorumConfig {
         view_model(Simulated { trace, facts, rounds, catch_up }, Panel { hops, servers, ..Panel::default() }, configs)
     }
 
-    fn restarting_keys(&self) -> &'static [&'static str] {
-        // Without distances, a slider still writes `set`, as in released links.
-        if self.distances.is_some() { Self::TIMED_KEYS } else { &[] }
-    }
-
-    fn carry_over(&mut self, newest: i64) -> Tick {
-        self.initial = newest;
-        Tick::ZERO
-    }
-
     fn hash_traces(traces: &[AnyTrace]) -> String {
         trace_fingerprint::<Leaderless>(&*traces[0])
     }
@@ -128,6 +119,12 @@ fn with_notes(server: u8, views: &TimeSeries<ServerView>, phases: &[(Tick, Quoru
 }
 
 impl QuorumConfig {
+    /// Returns the highest value that a live run has saved by `at`.
+    pub fn last_saved(&self, at: Tick) -> i64 {
+        let model = QuorumConfig::simulate(&phases(self), at);
+        model.panels[0].newest.at(at).copied().unwrap_or(self.initial)
+    }
+
     pub fn has_notes(&self) -> bool {
         self.n_active_spares() > 0 || !self.votes().is_empty() || self.has_round_trips()
     }

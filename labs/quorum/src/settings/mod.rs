@@ -4,13 +4,15 @@ pub mod counting;
 pub mod distance;
 mod round_trips;
 
+use faultline_lab_kit::settings::setting::Timing;
+use faultline_lab_kit::live::with_standing_faults;
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
     Setting, SettingValue, SliderSetting, TextSetting, row, state_row,
 };
 use faultline_lab_kit::sim::live_params;
 use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
-use faultline_lab_kit::{fingerprint_field, lens, scenario_field};
+use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair};
 use faultline_model::protocols::quorum_system::RoundTrips;
 use faultline_model::protocols::version::COUNTED_MAX;
@@ -203,6 +205,14 @@ const VECTOR_LIMIT: &str = "Version vectors count only the writes that A to I co
     through any other server as concurrent with every later one.";
 
 impl QuorumConfig {
+    /// Drops a live run's timed changes, and the faults of the replicas that no longer exist.
+    pub fn forget_earlier_quorums(&mut self) {
+        if self.is_live() {
+            self.scenario.live.changes.clear();
+            self.scenario.steps.retain(|step| step.unknown_replica(self.n).is_none());
+        }
+    }
+
     /// Returns the protocol with these settings.
     pub fn protocol(&self) -> Leaderless {
         let mut protocol = Leaderless {
@@ -297,10 +307,7 @@ impl QuorumConfig {
 }
 
 impl SimConfig for QuorumConfig {
-    const TIMED_KEYS: &'static [&'static str] = &["n", "w", "r"];
     const LIVE_QUERY: &'static str = "live=156ms&r=1&lat=6ms..7ms&timeout=24ms&do=";
-
-    scenario_field!(scenario);
 
     fn n_replicas(&self) -> u8 {
         self.n + self.spares
@@ -426,14 +433,32 @@ impl Config for QuorumConfig {
         live_params::changes_setting(),
     ];
 
-    fingerprint_field!(scenario.trace);
+    const TIMED_KEYS: &'static [&'static str] = &["n", "w", "r"];
+
+    scenario_field!(scenario);
+
+    fn timing(&self, key: &str) -> Timing {
+        if !(self.is_live() && self.counts_replicas() && Self::TIMED_KEYS.contains(&key)) {
+            return Timing::FromStart;
+        }
+        if self.distances.is_some() { Timing::NewRun } else { Timing::FromPlayhead }
+    }
+
+    /// Every replica of the new run starts with the last value that was saved.
+    fn carry_over(&self, next: Self, at: Tick) -> Self {
+        with_standing_faults(QuorumConfig { initial: self.last_saved(at), ..next }, at, Tick::ZERO)
+    }
 
     fn apply_aliases(params: &mut QueryParams) {
         counting::apply_aliases(params);
     }
 
-    /// Raises a timeout that the new latency would nearly always exceed.
+    /// Raises a timeout that the new latency would nearly always exceed. Votes and sets hold for a whole run.
     fn follow_edit(&mut self, key: &str) {
+        if !self.counts_replicas() && ["votes", "reads", "writes", "w", "r"].contains(&key) {
+            self.forget_earlier_quorums();
+        }
+
         let is_remote = true;
         let round_trip_ms = self.latency.mean_ms(Leg::Write, is_remote) + self.latency.mean_ms(Leg::Ack, is_remote);
         let round_trip = Tick::from_millis(round_trip_ms.ceil() as u64);

@@ -1,8 +1,9 @@
 //! The lab's live run.
 
-use faultline_lab_kit::cluster_page::dispatch::{ActionTime, record_pause};
+use faultline_viz::playback::Place;
+use faultline_lab_tests::page::open;
 use faultline_lab_kit::live::unaided::unaided_counts;
-use faultline_lab_kit::page_state::scene;
+use faultline_lab_kit::page_state::{Action, scene};
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::units::tick::Tick;
 
@@ -11,11 +12,10 @@ use crate::QuorumConfig;
 #[test]
 fn a_pause_is_recorded_wherever_it_is_in_the_run() {
     // The playhead, how far the run has advanced, and the end that the link must have.
-    for (at, now, until) in [(300, 300, 300), (200, 200, 200), (250, 300, 300), (100, 100, 200)] {
-        let [at, now, until] = [at, now, until].map(Tick::from_millis);
-        let mut config: QuorumConfig = scene::parse("live=200ms");
-
-        record_pause(&mut config, ActionTime { at, now });
+    for (at, reached, until) in [(300, 300, 300), (200, 200, 200), (250, 300, 300), (100, 100, 200)] {
+        let [at, reached, until] = [at, reached, until].map(Tick::from_millis);
+        let paused = open::<QuorumConfig>("live=200ms").reduce(Action::Pause(Place { at, reached }));
+        let config = paused.scene();
         assert_eq!((config.scenario().at, config.scenario().live.until), (Some(at), Some(until)));
     }
 }

@@ -186,6 +186,3 @@ fn no_caption_answers_the_question_about_a_timeout() {
     let caption = Page::at::<QuorumConfig>("challenge=failed-write-surfaces").visible_text("stage-caption");
     assert!(caption.ends_with("so Ana’s write timed out."), "{caption}");
 }
-
-#[test]
-fn cap_shows_each_price_before_the_cut_and_a_switch_keeps_the_partition() {}

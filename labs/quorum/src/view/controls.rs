@@ -5,11 +5,9 @@ use faultline_lab_kit::controls::{Controls, fields};
 use faultline_lab_kit::live::LiveWords;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, Phase};
-use faultline_lab_kit::settings::setting::Config;
 use faultline_model::protocols::quorum_system::formulas::is_overlapping;
 use faultline_platform::content::ViewOption;
 use faultline_ui::term::with_terms;
-use faultline_ui::text_field::InputValue;
 use faultline_ui::widgets::{dynamic_text, hint, panel, placeholder};
 use faultline_viz::description::{headline, overlap_sentence};
 use yew::prelude::*;
@@ -26,7 +24,7 @@ pub fn sizes(session: &QuorumSession) -> Controls {
     let config = &session.config;
     let mut controls = match config.counting {
         Counting::Replicas => Controls::default().fields(session, &["n", "w", "r"]),
-        Counting::Votes(_) => Controls::default().fields(&rerunning(session), &["w", "r"]),
+        Counting::Votes(_) => Controls::default().fields(session, &["w", "r"]),
         Counting::Sets(_) => Controls::default(),
     }
     .with_n_main(3);
@@ -68,33 +66,6 @@ pub fn rule(config: &QuorumConfig, sentence: &str) -> Html {
             <span>{ with_terms(sentence) }</span>
         </p>
     }
-}
-
-/// Changes the quorums for the whole run, instead of from the playhead on. A live run keeps the faults of the replicas
-/// that remain.
-pub fn change_quorums(session: &QuorumSession, is_gesture: bool, change: impl FnOnce(&mut QuorumConfig) + 'static) {
-    let current = session.config.clone();
-    session.change(is_gesture, move |config| {
-        *config = QuorumConfig { scenario: config.scenario.clone(), ..current };
-        change(config);
-        let n = config.n;
-        let scenario = &mut config.scenario;
-        if scenario.live.until.is_some() {
-            scenario.live.changes.clear();
-            scenario.steps.retain(|step| step.unknown_replica(n).is_none());
-        }
-    });
-}
-
-/// Returns the session in which the quorums' controls go through [`change_quorums`].
-pub fn rerunning(session: &QuorumSession) -> QuorumSession {
-    let own = session.clone();
-    let on_set = Callback::from(move |(key, input): (&'static str, InputValue)| {
-        let Some(setting) = QuorumConfig::SETTINGS.iter().find(|setting| setting.key == key) else { return };
-        // The control has already validated the text.
-        change_quorums(&own, input.is_gesture, move |config| drop(setting.value.read(config, &input.text)));
-    });
-    session.at_playhead(session.config.clone(), vec!["votes", "reads", "writes", "w", "r"], on_set)
 }
 
 /// Renders the settings for repair, conflict resolution and the timeout.

@@ -62,11 +62,6 @@ impl LiveRun for RaftConfig {
         view_model(trace, facts, Rc::new(history))
     }
 
-    /// A run from empty logs begins with an election, which shows the new timeouts at once.
-    fn restarting_keys(&self) -> &'static [&'static str] {
-        &["spread"]
-    }
-
     fn hash_traces(traces: &[AnyTrace]) -> String {
         trace_fingerprint::<Raft>(&*traces[0])
     }

@@ -5,6 +5,7 @@
 
 pub mod query;
 
+use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::fingerprint_field;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::settings::setting::{Config, Control, Setting, SettingValue, row, state_row};
@@ -116,6 +117,12 @@ impl Config for StoreConfig {
     ];
 
     fingerprint_field!(trace);
+
+    /// A change of the design starts a new run from the state at the playhead.
+    fn timing(&self, key: &str) -> Timing {
+        let is_design = SIZES.contains(&key) || ["place", "w", "r", "node", "zone", "region", "rtt"].contains(&key);
+        if is_design { Timing::Resume } else { Timing::FromStart }
+    }
 
     fn from_query(text: &str) -> (Self, Vec<QueryWarning>) {
         query::parse(text)

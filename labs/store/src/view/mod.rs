@@ -7,18 +7,16 @@ mod playback;
 
 use std::rc::Rc;
 
-use faultline_lab_kit::cluster_page::dispatch::next_tenth;
 use faultline_lab_kit::frame::{PageSlots, caption_of};
 use faultline_lab_kit::layout::use_layout;
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
-use faultline_lab_kit::page_state::{Cause, Mode, Move};
+use faultline_lab_kit::page_state::{Cause, Mode, Move, next_tenth};
 use faultline_lab_kit::rest::use_rest;
 use faultline_lab_kit::why::{RenderWhy, RunOnScreen, Why, render_why, use_why};
 use faultline_model::partitioning::store::{Change, Client};
 use faultline_model::units::tick::Tick;
-use faultline_ui::memo::{memo, use_stable_callback};
-use faultline_ui::text_field::InputValue;
+use faultline_ui::memo::{MemoKey, memo, use_stable_callback};
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::description::description;
 use faultline_viz::playback::transport::{Progress, transport};
@@ -35,14 +33,10 @@ use super::picture::{Input, Picture};
 use super::run::brief::run_drills;
 use super::run::frame::StoreFrame;
 use super::run::playable::Playable;
-use super::settings::{SIZES, StoreConfig};
+use super::settings::StoreConfig;
 use super::tabs::{self, StoreTabProps};
 
 pub const CONTROLS: &str = "Guide and controls";
-/// The keys of the settings whose controls start a new run from the state at the playhead.
-const DESIGN_KEYS: &[&str] =
-    &[SIZES[0], SIZES[1], SIZES[2], SIZES[3], "place", "w", "r", "node", "zone", "region", "rtt"];
-
 /// What the lab's first screen does without.
 struct StoreRest {
     tabs: fn(&StoreTabProps) -> Html,
@@ -75,12 +69,13 @@ pub fn StoreLab() -> Html {
     let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
     let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, page.run_on_screen(&playable));
     let on_press = use_stable_callback(page.handler(Page::press));
-    let on_set = use_stable_callback(page.handler(Page::set));
 
     let epoch = playable.epoch(playhead.at);
+    // A drill has its own time, which the scene must not record.
+    let own_playhead = page.exhibit.is_none().then(|| playhead.clone());
     let mut config_at_playhead = session.config.clone();
     config_at_playhead.scenario.topology = epoch.cluster.topology().clone();
-    let current = session.at_playhead(config_at_playhead, DESIGN_KEYS.to_vec(), on_set);
+    let current = session.at_playhead(config_at_playhead, own_playhead);
 
     let picture = page.picture_options(layout.viewport.is_narrow, &why, on_press);
     let description = description(describe(&picture, &playable, playhead.at));
@@ -88,7 +83,7 @@ pub fn StoreLab() -> Html {
     let reveal = Reveal::new(mode, session.config.awaits_test(mode));
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, reveal), scorecard);
     let player = page.player(playable.clone());
-    let controls = use_memo(current.memo_key(), |memo_key| controls(&current).memoised(memo_key));
+    let controls = use_memo(MemoKey::new((current.memo_key(), page.exhibit.is_some())), |memo_key| controls(&current).memoised(memo_key));
 
     let props = StoreTabProps {
         session: session.clone(),
@@ -154,11 +149,6 @@ impl Page {
             }
             config.add_event(at, change);
         });
-    }
-
-    fn set(&self, (key, input): (&'static str, InputValue)) {
-        self.record_time();
-        self.session.set(key, input);
     }
 
     fn run_on_screen(&self, playable: &Playable) -> RunOnScreen {

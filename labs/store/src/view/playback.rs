@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_viz::playback::Place;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::cues::use_has_moved;
 use faultline_lab_kit::page_state::session::Session;
@@ -65,7 +66,7 @@ pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>
     let on_rest = {
         // Only a run without a set end records its playhead.
         let session = fixed_end.is_none().then(|| session.clone());
-        Callback::from(move |at| {
+        Callback::from(move |Place { at, .. }| {
             if let Some(session) = &session {
                 session.update_view_state(move |config| config.at = Some(at));
             }

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use faultline_viz::playback::Place;
 use faultline_model::sim::run_file::RecordedRun;
 use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
@@ -115,7 +116,7 @@ pub fn PlayPage() -> Html {
     let error_text = use_state(String::new);
     let on_pause = {
         let paused_at = paused_at.setter();
-        Callback::from(move |time| paused_at.set(time))
+        Callback::from(move |place: Place| paused_at.set(place.at))
     };
     let playhead = use_playhead(std::slice::from_ref(&run.trace_index), *paused_at, &on_pause);
 

@@ -6,7 +6,6 @@ use faultline_model::protocols::quorum_system::{Family, first, letters};
 use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;
 
-use super::super::controls::change_quorums;
 use super::{QuorumSession, scenes};
 use crate::run::analysis::Analysis;
 use crate::settings::counting::{Counting, Sets};
@@ -103,8 +102,13 @@ fn counting_switch(session: &QuorumSession) -> Html {
     let session = session.clone();
     let on_choose = Callback::from(move |chosen: usize| {
         if chosen != current {
-            let is_gesture = false;
-            change_quorums(&session, is_gesture, [count_replicas, count_votes, list_sets][chosen]);
+            // The controls are memoised, so their scene may have an outdated playhead.
+            let current = session.config.clone();
+            session.change(false, move |config| {
+                *config = QuorumConfig { scenario: config.scenario.clone(), ..current };
+                [count_replicas, count_votes, list_sets][chosen](config);
+                config.forget_earlier_quorums();
+            });
         }
     });
     switch_field("What makes a quorum", &["Count replicas", "Count votes", "List the sets"], Some(current), on_choose)

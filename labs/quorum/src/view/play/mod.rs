@@ -17,7 +17,7 @@ use faultline_ui::term::with_terms;
 use faultline_ui::widgets::hint;
 use yew::prelude::*;
 
-use super::controls::{rerunning, sizes};
+use super::controls::sizes;
 use crate::settings::counting::Counting;
 use crate::settings::{OpenPanel, QuorumConfig};
 use crate::solve::tab::working_tab;
@@ -84,8 +84,8 @@ fn PlayPart(PlayPartProps { session, part }: &PlayPartProps) -> Html {
     let config = &session.config;
     let example = bar::current_example(config);
     match part {
-        Part::Notation if matches!(config.counting, Counting::Sets(_)) => sets_editor(&rerunning(session)),
-        Part::Notation => fields(&rerunning(session), "quorum-notation", &["votes"]),
+        Part::Notation if matches!(config.counting, Counting::Sets(_)) => sets_editor(session),
+        Part::Notation => fields(session, "quorum-notation", &["votes"]),
         Part::Rules => {
             // A drag can pass through the common examples, and a further rule would then move the slider.
             let asks_about_writes = example.is_some() && 2 * config.w <= config.n;

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Move, PageState, scene};
-use faultline_lab_kit::sections::history_link::operations_of;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::units::prng;
@@ -15,7 +14,7 @@ use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::cluster::caption::{CaptionOptions, caption};
 use faultline_viz::cluster::clients::Summarise;
 use faultline_viz::cluster::instant::{Instant, RunKind, UNKNOWN};
-use faultline_viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, Speech};
+use faultline_viz::cluster::view_model::{ClusterRun, NEVER, OpStatus, Speech, ValueCard};
 use rand::seq::IndexedRandom;
 use rand::{Rng, RngExt};
 
@@ -40,16 +39,16 @@ pub fn check_from<C: LabSpec + LiveLab>(query: &str) {
         let (config, time_scale) = (state.scene(), state.scene().strings().time_scale);
         let (model, actions) = (Rc::new(C::simulate(&phases(config), until)), Rc::new(user_actions(config)));
         let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Live { time_scale } };
-        let histories: Vec<&[Operation]> = run.model.traces.iter().map(|trace| operations_of(&**trace)).collect();
+        let histories: Vec<&[Operation]> = run.model.traces.iter().map(|trace| trace.operations()).collect();
         for _ in 0..N_INSTANTS {
             let at = Tick(rng.random_range(0..until.0));
             let context = format!("{} at {}", state.to_query(), at.compact());
             for is_asking in [false, true] {
                 let instant = Instant::at(&run, at, is_asking);
                 for (panel, history) in run.model.panels.iter().zip(&histories) {
-                    for (client, shown) in (0..).zip(instant.utterances(panel, Vec::new())) {
+                    for (client, shown) in (0..).zip(instant.speeches(panel)) {
                         let bubble = Bubble { instant, is_asking, time_scale, history, client };
-                        assert_eq!(bubble.problem(&shown.speech), None, "{shown:?} of client {client}; {context}");
+                        assert_eq!(bubble.problem(&shown), None, "{shown:?} of client {client}; {context}");
                     }
                 }
             }
@@ -103,7 +102,7 @@ impl Bubble<'_> {
             return (!(self.is_asking && (is_waiting || reads_next))).then_some("asks for no reason");
         }
         let Some(latest) = latest else { return (!speech.text.is_empty()).then_some("speaks before any request") };
-        let has_card = |value| speech.cards.iter().flatten().any(|card| card.value == value);
+        let has_card = |value| speech.cards.iter().any(|card| card.number() == Some(value));
         let is_loss = speech.is_loss();
         let Some(returned) = end(latest) else {
             let is_right = match written(latest) {
@@ -171,21 +170,21 @@ fn check_caption<C: LabSpec + LiveLab>(instant: &Instant, explains_every_result:
     };
     let (text, model, at) = (caption(instant, &options), &instant.run.model, instant.at);
     let subjects: Vec<_> = (0..model.results.len()).filter(|nth| model.explain_at(*nth, at) == text).collect();
-    let bubbles: Vec<_> = model.panels.iter().flat_map(|panel| instant.utterances(panel, Vec::new())).collect();
+    let bubbles: Vec<_> = model.panels.iter().flat_map(|panel| instant.speeches(panel)).collect();
     let is_shown = |nth: &usize| {
         let result = &model.results[*nth];
-        let shows = |speech: Speech| match result.status {
+        let shows = |speech: &Speech| match result.status {
             OpStatus::Failed => ["Timed out", "Refused"].contains(&speech.text),
             _ => {
                 ["Saved", "Got", "Lost"].contains(&speech.text)
-                    && speech.cards[0].map(|card| card.value) == result.values[0]
+                    && speech.cards.first().and_then(ValueCard::number) == result.values[0]
             }
         };
-        result.returned <= at && (bubbles.is_empty() || bubbles.iter().any(|bubble| shows(bubble.speech)))
+        result.returned <= at && (bubbles.is_empty() || bubbles.iter().any(shows))
     };
     assert!(subjects.is_empty() || subjects.iter().any(is_shown), "“{text}” beside {bubbles:?}; {context}");
     for (verb, request) in [(" is reading", "Read"), (" is writing", "Write")] {
-        let is_waiting = bubbles.iter().any(|bubble| [request, "Lost", ""].contains(&bubble.speech.text));
+        let is_waiting = bubbles.iter().any(|bubble| [request, "Lost", ""].contains(&bubble.text));
         assert!(!text.contains(verb) || is_waiting, "“{text}” beside {bubbles:?}; {context}");
     }
 }

@@ -1,19 +1,22 @@
 //! Pressing things in a live run: only what its picture and its menus offer, as the page passes it to the reducer.
 
+use std::rc::Rc;
+
 use std::marker::PhantomData;
 
-use faultline_viz::playback::Place;
-use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Action, PageState};
+use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::{config_at, phases};
 use faultline_model::sim::scenario::{Action as Fault, Links};
+use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind, is_partitioned};
 use faultline_viz::cluster::canvas::Press;
 use faultline_viz::cluster::hit_targets::hit_targets;
 use faultline_viz::cluster::snapshot::ClusterSnapshot;
-use faultline_viz::cluster::view_model::{AnyTrace, NEVER};
+use faultline_viz::cluster::view_model::NEVER;
+use faultline_viz::playback::Place;
 
 /// What the tests can do in a lab that has a live run.
 pub struct LiveControls<C> {
@@ -27,7 +30,7 @@ pub struct LiveControls<C> {
     /// Lets the run play on for two seconds of simulated time.
     pub wait: fn(&PageState<C>) -> PageState<C>,
     /// Simulates the run as far as it has advanced.
-    pub traces: fn(&C) -> Vec<AnyTrace>,
+    pub traces: fn(&C) -> Vec<Rc<dyn Recording>>,
 }
 
 /// Selects [`LiveControls`] by type: an inherent constant takes precedence over that of [`NotLive`].
@@ -73,7 +76,7 @@ fn wait<C: LiveLab>(state: &PageState<C>) -> PageState<C> {
     state.reduce(Action::UpdateView(Box::new(move |scene| scene.scenario_mut().live.until = Some(until))))
 }
 
-fn traces<C: LiveLab>(scene: &C) -> Vec<AnyTrace> {
+fn traces<C: LiveLab>(scene: &C) -> Vec<Rc<dyn Recording>> {
     C::simulate(&phases(scene), scene.scenario().live.until.unwrap_or_default()).traces
 }
 

@@ -15,12 +15,12 @@ fn visible_state(model: &LiveViewModel, before: Tick) -> String {
         .map(|ClientResult { row, invoked, returned, status, values, .. }| (row, invoked, returned, status, values));
     let mut state = format!("{:?}\n", results.collect::<Vec<_>>());
     for panel in &model.panels {
-        let hops = panel.hops.iter().filter(|hop| hop.lost.unwrap_or(hop.due) < before);
+        let hops = panel.hops.iter().filter(|hop| hop.end() < before);
         state +=
             &format!("{:?}\n", hops.map(|hop| (hop.from, hop.to, hop.sent, hop.due, hop.lost)).collect::<Vec<_>>());
         for at in (0..before.0).step_by(1_000) {
             let stored = panel.servers.iter().filter_map(|server| server.at(Tick(at)));
-            let stored = stored.map(|server| (server.is_down, server.cards.iter().flatten().map(|card| card.value)));
+            let stored = stored.map(|server| (server.is_down, server.cards.iter().map(|card| &card.text)));
             state += &format!(
                 "{:?}\n",
                 stored.map(|(is_down, cards)| (is_down, cards.collect::<Vec<_>>())).collect::<Vec<_>>()

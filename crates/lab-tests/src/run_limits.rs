@@ -1,6 +1,5 @@
 //! A run that has reached a limit takes no more presses, names that limit, and keeps a link that opens.
 
-use faultline_viz::playback::Place;
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::PageState;
 use faultline_lab_kit::sim::scenario::SimConfig;
@@ -8,6 +7,7 @@ use faultline_model::sim::scenario::{AT_MAX, Action, STEPS_MAX};
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 use faultline_viz::cluster::actions::UserActionKind;
+use faultline_viz::playback::Place;
 
 use crate::live::act_at;
 use crate::page::{Page, open};

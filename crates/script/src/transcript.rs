@@ -91,6 +91,11 @@ impl Transcript {
         self.states[..until].iter().rev().find(|(_, id, _)| *id == server).map(|(.., state)| state)
     }
 
+    /// Returns each change of a server's card in time order: the time, the server and the card's lines.
+    pub fn cards(&self) -> impl Iterator<Item = (Tick, u8, &[String])> {
+        self.states.iter().map(|(at, server, state)| (*at, *server, &state.card[..]))
+    }
+
     /// Serialises the transcript: its own fields, a blank line, and then the run.
     pub fn to_text(&self) -> String {
         let mut text = String::new();

@@ -2,10 +2,9 @@
 //!
 //! It is derived from the run's steps, and no protocol can change it. Leadership is as reported by the replicas.
 
-use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals};
 use faultline_model::sim::network::for_each_link;
-use faultline_model::sim::scenario::{Action, HoldTarget, Links, Step};
-use faultline_model::sim::trace::{EventKind, Recording};
+use faultline_model::sim::scenario::{Action, HoldTarget, Links};
+use faultline_model::sim::trace::Recording;
 use faultline_model::units::ids::{Endpoint, MessageId, OpId};
 use faultline_model::units::tick::Tick;
 
@@ -21,28 +20,6 @@ pub struct ReplicaState {
     pub skew_us: i64,
     /// The term in which it is leader, if it is.
     pub term: Option<u16>,
-}
-
-/// A fault that lasts for an interval.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum FaultKind {
-    /// A replica is down.
-    Down(u8),
-    /// A replica is slow.
-    Slow(u8),
-    /// Some links are partitioned.
-    Partition,
-    /// Some messages are held.
-    Held,
-}
-
-/// A fault and the interval in which it is active.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct FaultSpan {
-    pub fault: FaultKind,
-    pub from: Tick,
-    /// `None` if it lasts until the end of the run.
-    pub to: Option<Tick>,
 }
 
 /// A set of directed links: one bit per receiver, indexed by sender.
@@ -82,29 +59,11 @@ impl LinkSet {
 
 impl ClusterState {
     /// Returns the state after all events up to and including `at`.
-    pub fn at(recording: &dyn Recording, at: Tick) -> ClusterState {
-        let events = recording.events().iter().take_while(|event| event.at <= at);
-        let steps = events.filter_map(|event| match event.kind {
-            EventKind::Step(step) => recording.steps().get(usize::from(step)),
-            _ => None,
-        });
-        ClusterState::after(recording, at, steps, &leadership_intervals(recording))
-    }
-
-    /// Like [`Self::at`], but uses the index to visit only the steps.
     pub fn from_index(index: &TraceIndex, at: Tick) -> ClusterState {
-        ClusterState::after(index.recording(), at, index.steps_until(at).map(|(_, step)| step), index.leaderships())
-    }
-
-    fn after<'a>(
-        recording: &dyn Recording,
-        at: Tick,
-        steps: impl Iterator<Item = &'a Step>,
-        leaderships: &[LeadershipInterval],
-    ) -> ClusterState {
+        let recording = index.recording();
         let mut state = ClusterState::initial(recording);
-        steps.for_each(|step| state.apply(recording, &step.action));
-        for leadership in leaderships.iter().filter(|leadership| leadership.is_at(at)) {
+        index.steps_until(at).for_each(|(_, step)| state.apply(recording, &step.action));
+        for leadership in index.leaderships().iter().filter(|leadership| leadership.is_at(at)) {
             state.change(leadership.replica, |replica| replica.term = Some(leadership.term));
         }
         let operations = recording.operations();
@@ -132,36 +91,6 @@ impl ClusterState {
             held: LinkSet::NONE,
             held_messages: Vec::new(),
         }
-    }
-
-    /// Returns all fault intervals of a run, sorted by start.
-    pub fn fault_spans(index: &TraceIndex) -> Vec<FaultSpan> {
-        let mut state = ClusterState::initial(index.recording());
-        let mut spans: Vec<FaultSpan> = Vec::new();
-        for (at, step) in index.steps_until(index.end()) {
-            let before = state.faults();
-            state.apply(index.recording(), &step.action);
-            let after = state.faults();
-            for span in &mut spans {
-                if span.to.is_none() && !after.contains(&span.fault) {
-                    span.to = Some(at);
-                }
-            }
-            let new = after.into_iter().filter(|fault| !before.contains(fault));
-            spans.extend(new.map(|fault| FaultSpan { fault, from: at, to: None }));
-        }
-        spans
-    }
-
-    fn faults(&self) -> Vec<FaultKind> {
-        let replicas = (0..).zip(&self.replicas);
-        let mut faults: Vec<FaultKind> =
-            replicas.clone().filter(|(_, state)| !state.is_up).map(|(replica, _)| FaultKind::Down(replica)).collect();
-        faults
-            .extend(replicas.filter(|(_, state)| state.slow > Tick::ZERO).map(|(replica, _)| FaultKind::Slow(replica)));
-        faults.extend(self.has_cut().then_some(FaultKind::Partition));
-        faults.extend(self.has_hold().then_some(FaultKind::Held));
-        faults
     }
 
     fn apply(&mut self, recording: &dyn Recording, action: &Action) {
@@ -242,7 +171,6 @@ mod tests {
     fn check(steps: &str, cut: &str, held: &str) {
         let index = TestTrace::new(3, 1, steps).index();
         let state = ClusterState::from_index(&index, index.end());
-        assert_eq!(state, ClusterState::at(index.recording(), index.end()), "{steps}");
         let ends = ["r0", "r1", "r2", "c0"];
         let links = |predicate: &dyn Fn(Endpoint, Endpoint) -> bool| {
             let all = ends.iter().flat_map(|from| ends.iter().map(move |to| (from, to)));
@@ -295,19 +223,5 @@ mod tests {
         assert_eq!(ops(ms(2)), [Some(OpId(0)), None]);
         assert_eq!(ops(ms(3)), [Some(OpId(0)), Some(OpId(1))]);
         assert_eq!(ops(ms(13)), [Some(OpId(2)), Some(OpId(1))]);
-    }
-
-    #[test]
-    fn fault_spans_last_from_injection_to_repair() {
-        let index = small_run().index();
-        let spans = ClusterState::fault_spans(&index).into_iter().map(|span| (span.fault, span.from, span.to));
-        let expected = [
-            (FaultKind::Held, ms(0), Some(ms(9))),
-            (FaultKind::Partition, ms(2), Some(ms(11))),
-            (FaultKind::Down(2), ms(5), Some(ms(10))),
-        ];
-        assert_eq!(spans.collect::<Vec<_>>(), expected);
-        let slow = TestTrace::new(1, 1, "0 slow r0 5;1 heal").index();
-        assert_eq!(ClusterState::fault_spans(&slow)[0], FaultSpan { fault: FaultKind::Slow(0), from: ms(0), to: None });
     }
 }

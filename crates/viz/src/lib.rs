@@ -14,7 +14,6 @@ pub mod fault_menu;
 pub mod fault_state;
 pub mod goods;
 pub mod hash_ring;
-pub mod message_style;
 pub mod names;
 pub mod narrated;
 pub mod narration;

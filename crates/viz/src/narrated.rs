@@ -11,24 +11,13 @@ use faultline_model::sim::trace::{Event, MessageRecord, Recording};
 use faultline_model::units::ids::{Endpoint, MessageId, OpId};
 use faultline_model::units::tick::Tick;
 
+use super::cluster::notation::Notation;
 use super::cluster::view_model::MessageGlyph;
 use super::names::Names;
 
-/// How a message is drawn.
-#[derive(Debug, Clone, PartialEq)]
-pub enum Symbol {
-    Glyph(MessageGlyph),
-    /// A card with a value to store, possibly with its key.
-    Value(String),
-    /// A card with a value that was read.
-    Reply(String),
-    /// The name of the message type.
-    Name(String),
-}
-
 /// A recording that knows the types of its messages and notes.
 pub trait Narrator: Recording + Any {
-    fn symbol(&self, message: MessageId) -> Symbol;
+    fn glyph(&self, message: MessageId, notation: Notation) -> MessageGlyph;
 
     /// Returns whether the network made this message as a copy of another.
     fn is_duplicate(&self, message: MessageId) -> bool;
@@ -65,6 +54,11 @@ pub fn outcome_text(recording: &dyn Recording, operation: &Operation) -> String 
 }
 
 impl Narrated {
+    /// Wraps a trace whose servers have letters.
+    pub fn new(trace: Rc<impl Narrator>) -> Narrated {
+        Narrated { trace, names: Names::LETTERS, timed_out_reads: Rc::default() }
+    }
+
     pub fn of(recording: &dyn Recording) -> Option<&Narrated> {
         recording.as_any()?.downcast_ref()
     }

@@ -5,14 +5,12 @@ use faultline_model::sim::scenario::{BadStep, ms};
 use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Recording};
 use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
-use faultline_platform::format::pluralise;
 
 use super::captions::event_caption;
 use super::fault_state::{ClusterState, ReplicaState};
 use super::names::Names;
 use super::narrated::outcome_text;
 use super::playback::trace_index::TraceIndex;
-use super::space_time::layout::{ArrowEnd, SpaceTimeLayout};
 
 pub const TIMELINE: &str = "Timeline";
 pub const STEP_BACK: &str = "Previous event";
@@ -23,10 +21,6 @@ pub const PLAYHEAD: &str = "Playhead";
 
 pub const CLUSTER: &str = "Cluster. Space plays and pauses, the arrow keys go from event to event.";
 pub const DOWN: &str = "down";
-pub const ASK: &str = "request from a client";
-pub const ANSWER: &str = "response to a client";
-pub const OTHER: &str = "other message";
-
 pub const ACT_ON: &str = "What to change";
 pub const CHOOSE: &str = "choose …";
 pub const CHOOSE_HINT: &str = "Choose a server, a client, a link or a message.";
@@ -52,13 +46,6 @@ pub const CUT_HINT: &str = "Press a name to move it to the other side of the par
 pub const CUT_HERE: &str = "Partition";
 pub const ONE_WAY: &str = "Only from side 1 to side 2";
 pub const CANCEL: &str = "Cancel";
-
-pub const SPACE_TIME: &str = "Space-time diagram. Space plays and pauses, the arrow keys go from event to event.";
-pub const NEAR: &str = "Around this moment";
-pub const WHOLE: &str = "Whole run";
-pub const SLOW: &str = "slow";
-pub const CUT: &str = "partition";
-pub const HELD: &str = "held back";
 
 pub const CHART_TABLE: &str = "Show as a table";
 pub const PUBLISHED: &str = "published value";
@@ -398,23 +385,6 @@ pub fn bad_step(bad: &BadStep) -> String {
 /// Formats the number of errors that are not listed.
 pub fn more_errors(n: usize) -> String {
     format!("and {n} more")
-}
-
-/// Returns the text alternative of a space-time diagram. The event log has the details.
-pub fn space_time(index: &TraceIndex, layout: &SpaceTimeLayout) -> String {
-    let window = layout.window;
-    let recording = index.recording();
-    let n_lost = layout.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost).count();
-    format!(
-        "From {} to {}: {}, {}, {}, {}, {n_lost} of them lost. The event log \
-         says the same in words.",
-        format_time(window.from),
-        format_time(window.to),
-        pluralise(recording.n_clients().into(), "client"),
-        pluralise(recording.n_replicas().into(), "replica"),
-        pluralise(layout.bars.len(), "operation"),
-        pluralise(layout.arrows.len(), "message"),
-    )
 }
 
 /// Formats a value with its interval: `99.2 (98.9 to 99.4)`.

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use faultline_viz::playback::Place;
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::controls::{Controls, service_form};
 use faultline_lab_kit::editing::presses::Presses;
@@ -19,6 +18,7 @@ use faultline_platform::jobs::{self, use_job, use_job_if};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::button;
+use faultline_viz::playback::Place;
 use faultline_viz::playback::transport::finite_transport;
 use faultline_viz::playback::{Playhead, Timeline, animated, use_timeline};
 use yew::prelude::*;

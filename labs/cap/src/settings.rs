@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::live::with_standing_faults;
+use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
     TextSetting, row, state_row,
@@ -21,8 +21,8 @@ use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
-use crate::run::register;
 use super::strings;
+use crate::run::register;
 
 const NODES_MIN: u8 = 2;
 pub const NODES_MAX: u8 = 7;

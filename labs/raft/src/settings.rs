@@ -1,7 +1,7 @@
 //! The Raft lab's configuration and its mapping to URL parameters.
 
-use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::live::with_standing_faults;
+use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, PercentSetting, Setting,
     SliderSetting, TextSetting, row,

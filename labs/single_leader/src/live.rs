@@ -9,12 +9,12 @@ use std::rc::Rc;
 
 use faultline_lab_kit::live::{
     ClientHistory, ClusterLayout, Counter, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords, LogRecorder,
-    LogState, MessageGlyph, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history,
-    explain_from_facts, leader_workload, message_hops, participant_name, trace_fingerprint, with_clients,
+    LogState, Notation, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, client_history, explain_from_facts,
+    leader_workload, message_hops, participant_name, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::quorum_system::members;
-use faultline_model::protocols::single_leader::{InSyncHistory, Message, ProducerAcks, Reads, Replica, SingleLeader};
+use faultline_model::protocols::single_leader::{InSyncHistory, ProducerAcks, Reads, Replica, SingleLeader};
 use faultline_model::sim::closed_loop::{Phase, RequestTarget, Round, play};
 use faultline_model::sim::history::Value;
 use faultline_model::sim::trace::Trace;
@@ -22,8 +22,8 @@ use faultline_model::sim::world::Setup;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
-use faultline_viz::cluster::view_model::AnyTrace;
 use faultline_viz::names::Names;
+use faultline_viz::narrated::Narrated;
 
 use super::layout::{N_CARDS, cluster_layout};
 use super::settings::{LeaderConfig, Reader};
@@ -62,10 +62,6 @@ impl LiveRun for LeaderConfig {
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
         with_failovers(view_model(trace, facts, servers.logs))
-    }
-
-    fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<SingleLeader>(&*traces[0])
     }
 }
 
@@ -113,14 +109,15 @@ impl ServerRecorder {
 }
 
 fn view_model(trace: Rc<Trace<SingleLeader>>, facts: Rc<RunFacts>, logs: LogRecorder) -> LiveViewModel {
-    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, REFUSED);
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, &REFUSED);
 
     // An entry in the leader's log counts as committed unless another leader takes over. `collect` would link a sort.
     let writes = results.iter().filter(|result| !result.is_read);
     let mut committed_at = BTreeMap::new();
     committed_at.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
 
-    let hops = message_hops(&trace, glyph);
+    let trace = Rc::new(Narrated::new(trace));
+    let hops = message_hops(&*trace, Notation::counting_from(0)).filter(|hop| !hop.is_routine).collect();
     let panel = Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
     let explain = explain_from_facts(facts, Names::LETTERS, ops, |_| None);
     LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
@@ -272,20 +269,6 @@ fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
     model
 }
 
-/// Returns the glyph of a message between replicas, and whether it is part of a write.
-fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
-    let card = |value: Option<&Value>| {
-        MessageGlyph::Value(ValueCard { value: Value::number(value), style: ValueStyle::Latest })
-    };
-    match message {
-        Message::Append { entries, .. } => Some((card(entries.last()?.value.as_ref()), true)),
-        Message::Appended { .. } => Some((MessageGlyph::Ack, true)),
-        Message::RequestPosition { .. } => Some((MessageGlyph::Request, false)),
-        Message::Position { .. } => Some((MessageGlyph::Ack, false)),
-        _ => None,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::live::OpStatus;
@@ -363,7 +346,7 @@ mod tests {
         let model = simulate("do=45 partition r0 | r1 r2", until);
         let old = model.panels[0].servers[0].at(until).expect("a state");
         assert_eq!(old.notes, ["stale leader"]);
-        assert!(old.cards[0].is_some(), "{old:?}");
+        assert!(!old.cards[0].is_gap(), "{old:?}");
     }
 
     #[test]
@@ -391,7 +374,7 @@ mod tests {
                 }
                 let holds = |server: usize, at: Tick| {
                     let cards = &panel.servers[server].at(at).expect("a state").cards;
-                    cards.iter().flatten().any(|card| Some(card.value) == write.values[0])
+                    cards.iter().any(|card| card.number() == write.values[0])
                 };
                 let sentence = model.explain_at(index, Tick::HOUR);
                 let named = usize::from(sentence.as_bytes()[0] - b'A');

@@ -90,7 +90,7 @@ pub fn experiment(config: &LeaderConfig) -> Experiment {
 }
 
 /// Checks a run, including the properties specific to leaders: one leader at a time, and consistent prefix reads.
-fn check(experiment: &Experiment) {
+pub fn check(experiment: &Experiment) {
     let recording = &*experiment.recording;
     experiment.verdicts_with(|| {
         vec![one_leader::check(recording), consistent_prefix::check(&WriteOrder::new(recording.operations()))]

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{LiveViewModel, Participant, live_facts, participant_name};
+use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::timeouts::{better_network, more_servers, other_server, round_trip};
 use faultline_lab_kit::why::{Case, Explained, Milestone, Remedy, Rerun};

@@ -23,6 +23,7 @@ mod history_table;
 mod homework;
 mod link;
 mod params;
+mod picture;
 pub mod play;
 mod results;
 mod run;

@@ -1,10 +1,10 @@
 //! Runs the program on the scenario, and keeps the run that is on screen.
 
-use faultline_viz::playback::Place;
 use faultline_model::units::tick::Tick;
 use faultline_script::ScriptError;
 use faultline_script::rpc::{Request, Response, encode_request};
 use faultline_script::transcript::Transcript;
+use faultline_viz::playback::Place;
 use faultline_viz::playback::{Playhead, use_playhead};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;

@@ -14,27 +14,19 @@ use faultline_script::transcript::Transcript;
 use faultline_ui::widgets::{button, dynamic_text, placeholder};
 use faultline_viz::captions::with_display_names;
 use faultline_viz::cluster::canvas::Press;
-use faultline_viz::cluster::recorded::RecordedCluster;
-use faultline_viz::cluster::recorded::view::RecordedView;
-use faultline_viz::cluster::view_model::Participant;
+use faultline_viz::cluster::view_model::{ClusterRun, Participant};
 use faultline_viz::fault_menu::{
     ClientOpButton, ClusterControls, ControlsState, Menu, MenuOptions, Selection, action_controls,
 };
-use faultline_viz::message_style::{MessageStyle, Shape};
 use faultline_viz::playback::Playhead;
 use faultline_viz::playback::controls::{caption, playback_controls};
 use faultline_viz::playback::trace_index::TraceIndex;
 use yew::prelude::*;
 
 use super::history_table::{history_sentences, history_table};
+use super::picture::{RunPicture, view_model};
 use super::results::failure_message;
 
-/// Message kinds that scripted servers exchange.
-const KINDS: &[MessageStyle] = &[
-    MessageStyle { label: "Tell", shape: Shape::Circle, is_reply: false },
-    MessageStyle { label: "Ask", shape: Shape::Diamond, is_reply: false },
-    MessageStyle { label: "Reply", shape: Shape::Diamond, is_reply: true },
-];
 /// Delay added to a server that the user slows down.
 const SLOW: Tick = Tick::from_millis(10);
 
@@ -43,22 +35,15 @@ const SLOW: Tick = Tick::from_millis(10);
 pub struct ProgramRun {
     pub transcript: Rc<Transcript>,
     pub trace_index: Rc<TraceIndex>,
+    picture: ClusterRun,
 }
 
 impl ProgramRun {
     pub fn new(transcript: Transcript) -> ProgramRun {
         let transcript = Rc::new(transcript);
-        ProgramRun { trace_index: TraceIndex::new(transcript.clone()), transcript }
-    }
-
-    fn cluster(&self) -> RecordedCluster {
-        let states = self.transcript.clone();
-        let holdings_at = move |at| {
-            let stored = |server| states.state_at(server, at).map(|state| state.card.clone()).unwrap_or_default();
-            (0..states.n_replicas()).map(|server| stored(server).into_iter().map(Into::into).collect()).collect()
-        };
-        let cluster = RecordedCluster::new(self.trace_index.clone(), Rc::new(holdings_at), &self.transcript.violations);
-        RecordedCluster { styles: KINDS, ..cluster }
+        let trace_index = TraceIndex::new(transcript.clone());
+        let picture = view_model(&trace_index, transcript.cards(), &transcript.violations);
+        ProgramRun { transcript, trace_index, picture }
     }
 }
 
@@ -80,12 +65,12 @@ impl RunView<'_> {
     /// Renders the cluster with its playback and fault controls.
     pub fn view(&self) -> Html {
         let RunView { run, playhead, .. } = self;
-        let ProgramRun { transcript, trace_index } = run;
+        let ProgramRun { transcript, trace_index, picture } = run;
         let on_action = self.on_action();
 
         html! {
             <section class="stage" aria-label="The run">
-                <RecordedView cluster={run.cluster()} playhead={(*playhead).clone()} label={CLUSTER}
+                <RunPicture index={trace_index.clone()} run={picture.clone()} playhead={(*playhead).clone()} label={CLUSTER}
                     on_press={Some(self.on_press(&on_action))} />
                 { self.fault_menu(&on_action) }
                 { caption(playhead, trace_index) }

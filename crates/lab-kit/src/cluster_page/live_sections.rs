@@ -7,14 +7,16 @@ use faultline_ui::widgets::{dynamic_text, hint, panel};
 use faultline_viz::cluster::actions::DescribeChange;
 use faultline_viz::cluster::layout::ClusterLayout;
 use faultline_viz::cluster::view_model::{ClientResult, ClusterRun, LiveViewModel, Participant};
+use faultline_viz::space_time::{SpaceTime, Window, diagram_width};
 use faultline_viz::strings::format_time_rounded;
 use faultline_viz::verdicts::guarantee_item;
 use yew::prelude::*;
 
-use super::live_diagram::LiveDiagram;
 use crate::live::{Guarantee, LiveStrings, Liveness};
 use crate::sim::strings::{LOG, SPACE_TIME};
 
+/// The interval that the diagram shows, for a time scale of 1.
+const WINDOW: Tick = Tick::from_millis(45);
 /// The number of entries in the log.
 const N_ENTRIES: usize = 8;
 
@@ -35,7 +37,16 @@ pub struct LiveRunView<'a> {
 /// Renders the recent messages of each system, with a lane for each client and server.
 pub fn timeline(view: &LiveRunView) -> Html {
     let diagrams = view.run.model.panels.iter().zip(&view.layouts).map(|(system, layout)| {
-        LiveDiagram::new(system, layout, view.at, view.strings.time_scale, view.viewport.is_narrow).view()
+        let diagram = SpaceTime {
+            panel: system,
+            actions: &view.run.actions,
+            n_servers: layout.servers.len() as u8,
+            n_clients: layout.clients.len() as u8,
+            window: Window::before(view.at, Tick(WINDOW.0 * view.strings.time_scale)),
+            until: view.at,
+            width: diagram_width(view.viewport.is_narrow),
+        };
+        html! { <figure class="message-diagram"><figcaption>{ system.title }</figcaption>{ diagram.view() }</figure> }
     });
     panel("through-time", SPACE_TIME, diagrams.collect())
 }

@@ -12,7 +12,6 @@ mod earlier_run;
 pub mod events;
 mod history_strip;
 mod leader_button;
-mod live_diagram;
 mod live_sections;
 mod page;
 mod playback;

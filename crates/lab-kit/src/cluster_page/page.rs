@@ -3,17 +3,16 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_viz::cluster::history_chart::EarlierRun;
 use faultline_model::units::tick::Tick;
 use faultline_ui::lazy::RenderFn;
 use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::cluster::canvas::{Canvas, CanvasInput, Press, Staging};
+use faultline_viz::cluster::history_chart::EarlierRun;
 use faultline_viz::cluster::layout::ClusterLayout;
 use faultline_viz::cluster::view_model::{ClusterRun, Participant};
 use faultline_viz::fault_menu::{ControlsState, Selection};
 use yew::prelude::*;
 
-use crate::sim::live_params::config_at;
 use super::history_strip::StripProps;
 use super::playback::Playback;
 use super::spec::ClusterRest;
@@ -22,6 +21,7 @@ use crate::layout::LabLayout;
 use crate::live::{LiveLab, PictureHost};
 use crate::page_state::session::Session;
 use crate::rest::Rest;
+use crate::sim::live_params::config_at;
 use crate::sim::page::SimPage;
 use crate::why::Why;
 
@@ -52,7 +52,8 @@ impl<C: LiveLab> Page<C> {
     /// Returns the session that the controls get. They show and change the settings at the playhead.
     pub(super) fn session_at_playhead(&self) -> Session<C> {
         let playhead = &self.playback.playhead;
-        let current = if self.config().is_live() { config_at(self.config(), playhead.at) } else { self.config().clone() };
+        let current =
+            if self.config().is_live() { config_at(self.config(), playhead.at) } else { self.config().clone() };
         self.session.at_playhead(current, Some(playhead.clone()))
     }
 

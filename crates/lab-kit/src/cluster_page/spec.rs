@@ -49,10 +49,6 @@ pub struct SharedRest<C: LiveLab> {
 }
 
 impl<C: LiveLab> SharedRest<C> {
-    pub const NEW: SharedRest<C> = SharedRest {
-        fingerprint,
-        history: history_strip,
-        server_menu,
-        describe_read_outs: C::describe_read_outs,
-    };
+    pub const NEW: SharedRest<C> =
+        SharedRest { fingerprint, history: history_strip, server_menu, describe_read_outs: C::describe_read_outs };
 }

@@ -9,6 +9,7 @@ use faultline_viz::cluster::caption::{CaptionOptions, caption, digest_caption};
 use faultline_viz::cluster::view_model::ClusterRun;
 use faultline_viz::fault_menu::Selection;
 use faultline_viz::names::Names;
+use faultline_viz::playback::controls::scrubber;
 use faultline_viz::playback::{Place, Rewind, Timeline};
 use yew::prelude::*;
 
@@ -20,13 +21,14 @@ use super::stage::{MenuProps, Stage};
 use super::timeline::LiveTimeline;
 use crate::layout::LabLayout;
 use crate::live::{LiveLab, use_live_run};
-use crate::page_state::session::Session;
 use crate::page_state::Action;
+use crate::page_state::session::Session;
 use crate::rest::Rest;
 use crate::sim::finite::{Caption, FiniteRun};
 use crate::sim::limit::Limit;
 use crate::sim::live_params::config_at;
 use crate::sim::page::{LivePart, PageRun, SimPage};
+use crate::sim::system::{fingerprint, trace_indexes};
 use crate::why::RunOnScreen;
 
 /// How long a run's [opening note](crate::live::LiveWords::opening_note) stays: about four seconds on screen.
@@ -84,7 +86,8 @@ pub fn use_fingerprint<C: LiveLab>(page: &Page<C>) -> Option<Rc<dyn Fn() -> Stri
     let live_fingerprint = use_memo(hashed_config, |config| Some(hash?(config.as_ref()?)));
 
     if let Staged::Finite(finite) = &page.playback.staged {
-        return Some(finite.fingerprint.clone());
+        let systems = finite.systems.clone();
+        return Some(Rc::new(move || fingerprint(&systems)));
     }
     let fingerprint = Rc::unwrap_or_clone(live_fingerprint)?;
     Some(Rc::new(move || fingerprint.clone()))
@@ -266,7 +269,7 @@ fn finite_stage<C: LiveLab>(page: &Page<C>, finite: &FiniteRun, on_press: &Callb
         rows: finite.rows.clone(),
         time_scale: finite.time_scale,
         history: if finite.rows.is_empty() { None } else { page.history() },
-        scrubber: Some((finite.scrubber)(&page.playback.playhead)),
+        scrubber: Some(scrubber(&page.playback.playhead, &trace_indexes(&finite.systems))),
         ..Stage::new(page, canvas, finite.caption.clone())
     }
 }

@@ -9,10 +9,9 @@ use faultline_ui::widgets::{client_only, hint, panel, placeholder};
 use faultline_viz::cluster::view_model::{ClusterRun, NEVER};
 use faultline_viz::event_log::event_log;
 use faultline_viz::fault_state::ClusterState;
-use faultline_viz::message_style::legend;
 use faultline_viz::names::Names;
 use faultline_viz::replica_table::replica_table;
-use faultline_viz::space_time::space_time;
+use faultline_viz::space_time::{diagram_width, with_playhead};
 use faultline_viz::strings::summary_at;
 use yew::prelude::*;
 
@@ -35,8 +34,6 @@ use crate::sim::system::{System, fingerprint};
 
 /// The ids of the logs, from left to right.
 const LOGS: [&str; 3] = ["log", "log-2", "log-3"];
-/// The width of a space-time diagram in a wide and in a narrow panel.
-const DIAGRAM_WIDTHS: [i32; 2] = [620, 340];
 
 impl<C: LiveLab> SimPage<C> {
     /// Renders the lab's own sections from `props`, followed by the shared ones.
@@ -186,16 +183,12 @@ impl<C: SimConfig> SimPage<C> {
             Some(LivePart { run, rewound_from, .. }) => {
                 // A title may go on to describe its system.
                 let titles = run.model.panels.iter().filter_map(|panel| panel.title.split(':').next());
-                let operations = run.model.traces.iter().map(|trace| history_link::operations_of(&**trace));
+                let operations = run.model.traces.iter().map(|trace| trace.operations());
                 (titles.zip(operations).collect(), self.playhead.at.max(*rewound_from))
             }
             None => (self.systems().iter().map(|it| (it.name, it.experiment.recording.operations())).collect(), NEVER),
         };
         history_link::links(C::LAB, &runs, until)
-    }
-
-    fn diagram(&self) -> Html {
-        client_only(|| html! { <>{ self.space_time_panel() }{ self.legends() }</> })
     }
 
     fn log_and_steps(&self) -> Html {
@@ -209,25 +202,22 @@ impl<C: SimConfig> SimPage<C> {
         })
     }
 
-    /// Renders the space-time diagrams.
-    fn space_time_panel(&self) -> Html {
-        let width = DIAGRAM_WIDTHS[usize::from(self.layout.viewport.is_narrow)];
-        let diagram = |system: &System, _: &'static str| {
-            space_time(&system.index, system.styles, &self.playhead, &self.controls(system), width)
-        };
-        panel(
-            "through-time",
-            strings::SPACE_TIME,
-            vec![routine_checkbox(self.systems(), &self.shows_routine), self.per_system(diagram)],
-        )
-    }
+    /// Renders the space-time diagrams. They follow the playhead, so only an open tab has them.
+    fn diagram(&self) -> Html {
+        if !self.layout.is_open(Tab::Run) {
+            return placeholder();
+        }
 
-    /// Renders each system's message legend.
-    fn legends(&self) -> Html {
-        let system_legend =
-            |system: &System| html! { <div key={system.name}><h3>{ system.name }</h3>{ legend(system.styles) }</div> };
-        let legends = self.systems().iter().map(system_legend);
-        html! { <details class="legends"><summary>{ strings::LEGEND }</summary>{ for legends }</details> }
+        let width = diagram_width(self.layout.viewport.is_narrow);
+        let diagram = |system: &System, _: &'static str| {
+            let panel =
+                self.playhead.cached(MemoKey::new(Identity::of(&system.index)), || system.panel(&system.responses()));
+            with_playhead(&system.index, panel, &self.playhead, &self.controls(system), width)
+        };
+        client_only(|| {
+            let parts = vec![routine_checkbox(self.systems(), &self.shows_routine), self.per_system(diagram)];
+            panel("through-time", strings::SPACE_TIME, parts)
+        })
     }
 
     /// Renders the event logs.
@@ -253,9 +243,9 @@ impl<C: SimConfig> SimPage<C> {
     fn tables(&self) -> Html {
         let table = |system: &System, _: &'static str| {
             let name = if self.systems().len() > 1 { system.name } else { "" };
-            let state = ClusterState::at(system.index.recording(), self.playhead.at);
+            let state = ClusterState::from_index(&system.index, self.playhead.at);
             let names = Names::of(system.index.recording());
-            replica_table(name, names, &state, &stored_details(&(system.stored_at)(self.playhead.at), names))
+            replica_table(name, names, &state, &stored_details(&system.experiment.stored_at(self.playhead.at), names))
         };
         self.per_system(table)
     }

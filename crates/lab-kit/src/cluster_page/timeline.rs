@@ -25,7 +25,7 @@ impl Timeline for LiveTimeline {
         let model = &self.run.model;
         let result = model.results.get(model.n_results(at)).map(|result| result.returned);
         let panels = if self.is_coarse { &[][..] } else { &model.panels[..] };
-        let messages = panels.iter().filter_map(|panel| panel.next_event_after(at));
+        let messages = panels.iter().filter_map(|panel| panel.hops.next_event_after(at));
 
         // The run is simulated further ahead only on a render, so there must be a stop even when nothing happens.
         let playback_secs = if self.is_coarse { 3 } else { 1 };
@@ -34,7 +34,7 @@ impl Timeline for LiveTimeline {
     }
 
     fn stop_before(&self, at: Tick) -> Option<Tick> {
-        self.run.model.panels.iter().filter_map(|panel| panel.last_send_before(at)).max()
+        self.run.model.panels.iter().filter_map(|panel| panel.hops.last_send_before(at)).max()
     }
 
     fn speed(&self) -> u64 {

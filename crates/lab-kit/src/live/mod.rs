@@ -20,7 +20,6 @@
 
 pub mod counters;
 mod counts;
-mod essential_hops;
 mod explanations;
 mod fingerprint;
 mod picture;
@@ -35,26 +34,27 @@ mod words;
 
 pub use counters::{Counter, GoalContext, GoalStep, streak};
 pub use counts::{finite_counts, live_counts};
-pub use essential_hops::{Essential, essential_hops};
 pub use explanations::{explain_from_facts, live_facts};
 pub use faultline_viz::cluster::actions::{UserActionKind, server_list};
-pub use faultline_viz::cluster::clients::{ClientHistory, CompletedOp, REFUSED, client_history, with_clients};
+pub use faultline_viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};
 pub use faultline_viz::cluster::draw::participant_name;
-pub use faultline_viz::cluster::hops::{lost_at, message_hops};
+pub use faultline_viz::cluster::hops::message_hops;
 pub use faultline_viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
+pub use faultline_viz::cluster::notation::Notation;
+pub use faultline_viz::cluster::responses::REFUSED;
 pub use faultline_viz::cluster::view_model::{
-    Band, ClientResult, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant, ServerView,
-    Speech, SpeechBuilder, TimeSeries, ValueCard, ValueStyle,
+    Band, ClientResult, Expression, Hops, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel, Participant,
+    ServerView, Speech, SpeechBuilder, TimeSeries, ValueCard, ValueStyle,
 };
 pub use faultline_viz::shapes::Rect;
-pub use fingerprint::{combined_fingerprint, fingerprint, trace_fingerprint};
+pub use fingerprint::fingerprint;
 pub use picture::{DrawPicture, LivePicture, PictureHost};
 pub use replica_logs::{LogRecorder, LogState, leader_workload};
 pub use report::{live_report, live_summary, static_picture};
 pub use run::{LiveRun, Liveness};
 pub use run_cache::{n_user_actions, use_live_run, user_actions};
 pub use side_by_side::single_value_server;
-pub use standing_faults::with_standing_faults;
+pub use standing_faults::{standing_faults, with_standing_faults};
 pub use unaided::unaided_counts;
 pub use words::{Guarantee, LiveStrings, LiveWords, MONOTONIC_READS, READ_WRITE_GUARANTEES};
 

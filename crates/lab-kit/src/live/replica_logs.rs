@@ -117,7 +117,6 @@ fn aligned_logs(
                 is_leader: log.is_leader && !is_stale,
                 notes: if is_stale { vec!["stale leader".to_owned()] } else { log.notes.clone() },
                 cards: log_cards(log, &visible_entries, committed_at, at),
-                values: Vec::new(),
             };
             server.push(at, view);
         }
@@ -138,16 +137,16 @@ fn greatest_entries(logs: &[Option<&LogState>], n: usize) -> Vec<i64> {
 }
 
 /// Returns a card or a gap for each of the `visible` entries, oldest first.
-fn log_cards(log: &LogState, visible: &[i64], committed_at: &BTreeMap<i64, Tick>, at: Tick) -> Vec<Option<ValueCard>> {
+fn log_cards(log: &LogState, visible: &[i64], committed_at: &BTreeMap<i64, Tick>, at: Tick) -> Vec<ValueCard> {
     let card = |value: &i64| {
         let is_committed = committed_at.get(value).is_some_and(|from| *from <= at);
         let style = if is_committed { ValueStyle::Committed } else { ValueStyle::Uncommitted };
-        log.entries.contains(value).then_some(ValueCard { value: *value, style })
+        if log.entries.contains(value) { ValueCard::new(value, style) } else { ValueCard::gap() }
     };
 
     let mut cards: Vec<_> = visible.iter().rev().map(card).collect();
     if let Some(last) = log.entries.last()
-        && cards.iter().all(Option::is_none)
+        && cards.iter().all(ValueCard::is_gap)
     {
         cards[0] = card(last);
     }

@@ -1,7 +1,10 @@
 //! [`LiveRun`]: how a lab simulates its live run, and what can be measured in it.
 
+use std::rc::Rc;
+
+use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
-use faultline_viz::cluster::view_model::{AnyTrace, LiveViewModel};
+use faultline_viz::cluster::view_model::LiveViewModel;
 
 use super::counters::Counter;
 use crate::sim::scenario::SimConfig;
@@ -22,7 +25,9 @@ pub trait LiveRun: SimConfig {
     fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel;
 
     /// Returns the fingerprint of the traces that [`Self::simulate`] put in its view model.
-    fn hash_traces(traces: &[AnyTrace]) -> String;
+    fn hash_traces(traces: &[Rc<dyn Recording>]) -> String {
+        traces[0].fingerprint()
+    }
 
     /// Returns the state at `at` of a guarantee that must be met eventually, if the lab has one.
     fn liveness(_model: &LiveViewModel, _at: Tick) -> Option<Liveness> {

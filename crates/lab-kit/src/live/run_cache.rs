@@ -14,8 +14,8 @@ use faultline_viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::settings::setting::Config;
 use super::LiveLab;
+use crate::settings::setting::Config;
 use crate::sim::live_params::{applied_changes, phases};
 use crate::sim::scenario::SimConfig;
 

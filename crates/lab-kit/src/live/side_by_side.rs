@@ -10,5 +10,5 @@ pub fn single_value_server<P: Protocol>(protocol: &P, snapshot: &ReplicaSnapshot
     let stored = protocol.holdings(snapshot.state);
     // A server without a value shows the 0 that a read returns.
     let value = Value::number(stored.iter().find(|entry| !entry.is_hint).map(|entry| &entry.value));
-    ServerView { is_down: !snapshot.is_up, cards: vec![Some(ValueCard { value, style })], ..ServerView::default() }
+    ServerView { is_down: !snapshot.is_up, cards: vec![ValueCard::new(value, style)], ..ServerView::default() }
 }

@@ -24,7 +24,7 @@ pub fn with_standing_faults<C: SimConfig>(mut config: C, at: Tick, start: Tick) 
 
 /// Returns the fewest of `steps` that leave the same crashes, cuts, slowness and skew as those up to `at` do. Faults of
 /// servers from `n_servers` on are left out.
-fn standing_faults(steps: &[Step], at: Tick, n_servers: u8) -> Vec<Action> {
+pub fn standing_faults(steps: &[Step], at: Tick, n_servers: u8) -> Vec<Action> {
     let wanted = FaultState::at(steps, at);
     let mut faults: Vec<Action> = Vec::new();
 

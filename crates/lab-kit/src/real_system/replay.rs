@@ -13,13 +13,14 @@ use faultline_model::units::ids::{Endpoint, MessageId, OpId};
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::captions::{event_caption, with_display_names};
+use faultline_viz::cluster::view_model::TimeSeries;
 use faultline_viz::playback::Timeline;
 use faultline_viz::strings::display_name;
 
 use super::recording::{RealEvent, RealOperation, RealOutcome, RealRun};
-use crate::sim::Experiment;
 use crate::sim::finite::{FiniteRun, LayOut};
-use crate::sim::system::{ReplicaStates, System};
+use crate::sim::system::System;
+use crate::sim::{Experiment, ReplicaState};
 
 /// The length of a step in the trace. The rest of it, after its events, is time to read the caption.
 const STEP: Tick = Tick::from_millis(20);
@@ -82,8 +83,8 @@ impl Replay {
         trace.end = rest(steps.len().saturating_sub(1));
 
         let trace = Rc::new(trace);
-        let experiment = Experiment::from_recording(trace.clone(), trace.stored_at(trace.end));
-        let system = System::new(real.system, experiment, &[], Rc::new(move |at| trace.stored_at(at)));
+        let experiment = Experiment::from_recording(trace.clone(), trace.holdings());
+        let system = System::new(real.system, experiment);
         let run = FiniteRun::with_picture(vec![system], is_narrow, lay_out);
 
         // The checkers have now judged the operations, so their captions can name any anomaly.
@@ -352,8 +353,12 @@ impl RealTrace {
         Some(StoredValue { key: write.key, value, write: write.id, about: String::new(), is_hint: false })
     }
 
-    fn stored_at(&self, at: Tick) -> ReplicaStates {
-        let state = |server: u8| {
+    fn holdings(&self) -> Vec<TimeSeries<ReplicaState>> {
+        let mut times: Vec<Tick> =
+            self.values.iter().map(|(at, ..)| *at).chain(self.faults.iter().map(|it| it.at)).collect();
+        times.sort_unstable();
+
+        let state = |server: u8, at: Tick| {
             let change = self.values.iter().rfind(|(from, changed, _)| *from <= at && *changed == server);
             let last_fault = self.faults.iter().rfind(|step| {
                 step.at <= at && matches!(step.action, Action::Crash(it) | Action::Restart(it) if it == server)
@@ -361,7 +366,7 @@ impl RealTrace {
             let is_up = last_fault.is_none_or(|step| step.action != Action::Crash(server));
             (self.stored_value(change.and_then(|(.., value)| *value)).into_iter().collect(), is_up)
         };
-        (0..self.n_replicas()).map(state).collect()
+        (0..self.n_replicas()).map(|server| times.iter().map(|at| (*at, state(server, *at))).collect()).collect()
     }
 }
 

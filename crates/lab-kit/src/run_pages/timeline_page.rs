@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use faultline_viz::playback::Place;
 use faultline_model::units::tick::Tick;
 use faultline_ui::memo::{Identity, MemoKey};
 use faultline_ui::widgets::{dynamic_text, panel};
+use faultline_viz::playback::Place;
 use faultline_viz::playback::trace_index::TraceIndex;
 use faultline_viz::playback::transport::finite_transport;
 use faultline_viz::playback::{Playhead, Timeline, use_timeline};

@@ -2,17 +2,9 @@
 //!
 //! It only prints that lab's notation, so it adds no checker to the chunk that uses it.
 
-use std::any::Any;
 use std::fmt::Write;
 
-use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless::Leaderless;
-use faultline_model::protocols::multi_leader::MultiLeader;
-use faultline_model::protocols::raft::Raft;
-use faultline_model::protocols::single_leader::SingleLeader;
 use faultline_model::sim::history::{Command, Operation, Outcome, ReadValue, Value};
-use faultline_model::sim::protocol::Protocol;
-use faultline_model::sim::trace::Trace;
 use faultline_model::units::tick::Tick;
 use faultline_platform::navigation::Link;
 use faultline_platform::query;
@@ -95,15 +87,6 @@ fn word(value: &Value) -> Option<&Value> {
     (!matches!(value, Value::Set(_))).then_some(value)
 }
 
-/// Returns the operations of a live run's trace, or none if its protocol stores no registers.
-pub fn operations_of(trace: &dyn Any) -> &[Operation] {
-    fn of<P: Protocol + 'static>(trace: &dyn Any) -> Option<&[Operation]> {
-        Some(&trace.downcast_ref::<Trace<P>>()?.operations)
-    }
-    let protocols = [of::<Leaderless>, of::<CasPaxos>, of::<SingleLeader>, of::<MultiLeader>, of::<Raft>];
-    protocols.iter().find_map(|of| of(trace)).unwrap_or_default()
-}
-
 /// Renders a link for each named run of the lab `from` that has a history.
 pub fn links(from: &str, runs: &[(&str, &[Operation])], until: Tick) -> Html {
     let link = |&(name, operations): &(&str, &[Operation])| {
@@ -121,6 +104,7 @@ pub fn links(from: &str, runs: &[(&str, &[Operation])], until: Tick) -> Html {
 #[cfg(test)]
 mod tests {
     use faultline_model::analysis::consistency::History;
+    use faultline_model::protocols::leaderless::Leaderless;
     use faultline_model::sim::scenario::parse_steps;
     use faultline_model::sim::world::{Setup, run};
     use faultline_platform::query::QueryParams;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::checks::availability::{RequestCounts, request_counts};
 use faultline_model::sim::history::{Operation, Outcome};
-use faultline_model::sim::world::{Run, Setup, run};
+use faultline_model::sim::world::Setup;
 use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
 
@@ -33,13 +33,12 @@ impl ClientStats {
     /// Runs a scenario. The first `n_homes` replicas store every key. `merges` says whether a read of several sets
     /// returns their union.
     pub fn simulate<P: CausalProtocol>(protocol: &P, setup: &Setup, n_homes: u8, merges: bool) -> ClientStats {
-        ClientStats::from_run(protocol, run(protocol, setup), n_homes, merges)
+        ClientStats::of::<P>(Experiment::simulate(protocol, setup, n_homes).with_merging(merges))
     }
 
-    /// Computes the statistics of a finished run.
-    pub fn from_run<P: CausalProtocol>(protocol: &P, finished: Run<P>, n_homes: u8, merges: bool) -> ClientStats {
-        let causality = Causality::from_trace(&finished.trace);
-        let experiment = Experiment::from_run(protocol, finished, n_homes).with_merging(merges);
+    /// Computes the statistics of a finished run of the protocol `P`.
+    pub fn of<P: CausalProtocol>(experiment: Experiment) -> ClientStats {
+        let causality = Causality::from_trace(experiment.trace::<P>());
         let conflicts = find_conflicts(&experiment, &causality, P::IS_ORDERED_ON_REQUEST);
         ClientStats { conflicts, ..ClientStats::without_conflicts(experiment) }
     }

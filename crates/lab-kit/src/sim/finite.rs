@@ -2,37 +2,30 @@
 
 use std::rc::Rc;
 
-use faultline_model::analysis::checks::Property;
-use faultline_model::analysis::explain::{self, AnomalyKind, RunFacts};
-use faultline_model::sim::history::{Command, Value};
-use faultline_model::sim::protocol::StoredValue;
 use faultline_model::sim::trace::Recording;
-use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
-use faultline_viz::cluster::actions::{UserAction, UserActionKind};
+use faultline_viz::captions::result_sentence;
 use faultline_viz::cluster::canvas::{Canvas, Overlay};
 use faultline_viz::cluster::cast::{CLIENTS_MAX, Cast, Route};
 use faultline_viz::cluster::description::{DescribeSystem, describe};
 use faultline_viz::cluster::draw::participant_name;
+use faultline_viz::cluster::finite::{faults, n_drawn_clients};
+use faultline_viz::cluster::general_layout::{Format, layout_of};
+use faultline_viz::cluster::history_chart::scale::fitting_scale;
 use faultline_viz::cluster::instant::{Instant, RunKind};
-use faultline_viz::cluster::labels::{self, Term, Tone};
 use faultline_viz::cluster::layout::ClusterLayout;
-use faultline_viz::cluster::recorded::layout::Format;
-use faultline_viz::cluster::recorded::{Anomaly, RecordedCluster, history};
-use faultline_viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, Panel, Participant, TimeSeries};
+use faultline_viz::cluster::view_model::{
+    ClientResult, ClusterRun, LiveViewModel, NEVER, Panel, Participant, TimeSeries,
+};
 use faultline_viz::names::Names;
-use faultline_viz::playback::controls::scrubber;
-use faultline_viz::playback::{Playhead, Timeline};
-use faultline_viz::strings;
-use yew::Html;
+use faultline_viz::playback::Timeline;
 
-use super::is_client_visible;
-use super::panels::holdings;
-use super::system::{System, end, fingerprint, trace_indexes};
+use super::finite_caption::{Commentary, caption};
+use super::system::{System, end, trace_indexes};
 use crate::clip::RunClip;
 
-/// A finite scenario, ready to be drawn. The function fields keep their code out of a lab's first chunk.
+/// A finite scenario, ready to be drawn.
 #[derive(Clone)]
 pub struct FiniteRun {
     pub systems: Rc<Vec<System>>,
@@ -45,9 +38,6 @@ pub struct FiniteRun {
     pub time_scale: f64,
     pub timeline: Rc<dyn Timeline>,
     pub caption: Caption,
-    pub fingerprint: Rc<dyn Fn() -> String>,
-    /// Renders the time slider.
-    pub scrubber: Rc<dyn Fn(&Playhead) -> Html>,
 }
 
 /// Words the caption of an instant.
@@ -55,19 +45,6 @@ pub type Caption = Rc<dyn Fn(&Instant) -> String>;
 
 /// The history chart's last row. It has the scenario's faults, which the user may not have caused.
 const FAULTS_ROW: &str = "Faults";
-
-/// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
-const ANOMALY_TERMS: [(Property, &Term); 6] = [
-    (Property::NoStaleRead, &labels::STALE_READ),
-    (Property::ReadYourWrites, &labels::MISSED_OWN_WRITE),
-    (Property::MonotonicReads, &labels::NON_MONOTONIC_READ),
-    (Property::ConsistentPrefix, &Term { text: "inconsistent prefix", id: "consistent-prefix", tone: Tone::Anomaly }),
-    (Property::NoAckedWriteLost, &labels::LOST_WRITE),
-    (Property::Linearizable, &labels::NEW_OLD_INVERSION),
-];
-
-/// The session guarantees among [`ANOMALY_TERMS`].
-const SESSION_TERMS: std::ops::Range<usize> = 1..4;
 
 /// Lays out a lab's own picture.
 pub type LayOut<'a> = &'a dyn Fn(&Cast) -> ClusterLayout;
@@ -85,52 +62,57 @@ impl FiniteRun {
     }
 
     fn build(systems: Vec<System>, is_narrow: bool, lay_out: Option<LayOut>) -> FiniteRun {
-        let indexes = trace_indexes(&systems);
-        let systems = Rc::new(systems);
-        let clusters: Vec<RecordedCluster> = systems.iter().map(recorded_cluster).collect();
         let is_comparison = systems.len() > 1;
-        let titles: Vec<&'static str> =
-            systems.iter().map(|system| if is_comparison { system.name } else { "" }).collect();
+        let mut panels = Vec::new();
+        let mut marks = Vec::new();
+        let mut commentaries = Vec::new();
 
-        let model = view_model(&clusters, &titles, lay_out);
-        let actions = Rc::new(clusters.first().map(RecordedCluster::actions).unwrap_or_default());
+        for (nth, system) in systems.iter().enumerate() {
+            let recording = system.index.recording();
+            let responses = system.responses();
+            let commentary = Commentary::new(system, &responses);
+
+            // A comparison has a row for each system, and a single system one for each client.
+            for operation in recording.operations() {
+                let row = if is_comparison { nth as u8 } else { operation.client };
+                let Some(result) = responses.result(operation, row) else { continue };
+                let origin = system.facts.as_ref().map(|_| (nth, operation.id));
+                let result = ClientResult { origin, caption: result_sentence(recording, operation), ..result };
+                marks.push((result, commentary.explain(operation)));
+            }
+
+            let title = if is_comparison { system.name } else { "" };
+            let layouts = lay_out.map(|lay_out| layouts_over_time(recording, lay_out)).unwrap_or_default();
+            panels.push(Panel { title, layouts, ..system.panel(&responses) });
+            commentaries.push(commentary);
+        }
+
         let format = Format::for_stage(systems.len(), is_narrow);
-        let layouts = clusters.iter().zip(&model.panels).map(|(cluster, panel)| {
-            panel.layouts.at(Tick::ZERO).cloned().unwrap_or_else(|| Rc::new(cluster.layout(format)))
+        let layouts = systems.iter().zip(&panels).map(|(system, panel)| {
+            panel.layouts.at(Tick::ZERO).cloned().unwrap_or_else(|| Rc::new(layout_of(&system.index, format)))
         });
+        let layouts = layouts.collect();
 
-        let fingerprinted = systems.clone();
+        let model = LiveViewModel::new(panels, marks, Vec::new());
         FiniteRun {
-            layouts: layouts.collect(),
-            rows: history_rows(&clusters, &titles).into(),
-            time_scale: history::time_scale(&model.results, end(&indexes), is_narrow),
-            run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER, kind: RunKind::Finite },
-            timeline: Rc::new(indexes.clone()),
-            caption: Rc::new(move |instant| caption(&clusters, &titles, instant)),
-            scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
-            fingerprint: Rc::new(move || fingerprint(&fingerprinted)),
-            systems,
+            layouts,
+            rows: history_rows(&systems).into(),
+            time_scale: fitting_scale(&model.results, end(&trace_indexes(&systems)), is_narrow),
+            ..FiniteRun::with_own_renderer(systems, model, Rc::new(move |instant| caption(&commentaries, instant)))
         }
     }
 
-    /// Wraps a system for a lab that draws `model` itself, without the cluster renderer or the history chart.
-    pub fn with_own_renderer(system: System, model: LiveViewModel, caption: Caption) -> FiniteRun {
-        let steps = system.index.steps_until(NEVER);
-        let actions = steps.map(|(at, step)| UserAction { at, kind: UserActionKind::Step(step.action.clone()) });
-        let actions = Rc::new(actions.collect());
-        let systems = Rc::new(vec![system]);
-        let indexes = trace_indexes(&systems);
-        let fingerprinted = systems.clone();
+    /// Wraps systems for a lab that draws `model` itself, without the cluster renderer or the history chart.
+    pub fn with_own_renderer(systems: Vec<System>, model: LiveViewModel, caption: Caption) -> FiniteRun {
+        let actions = Rc::new(systems.first().map(|first| faults(&first.index)).unwrap_or_default());
         FiniteRun {
-            systems,
             run: ClusterRun { model: Rc::new(model), actions, stale_from: NEVER, kind: RunKind::Finite },
             layouts: Vec::new(),
             rows: Rc::default(),
             time_scale: 1.0,
-            timeline: Rc::new(indexes.clone()),
+            timeline: Rc::new(trace_indexes(&systems)),
             caption,
-            fingerprint: Rc::new(move || fingerprint(&fingerprinted)),
-            scrubber: Rc::new(move |playhead| scrubber(playhead, &indexes)),
+            systems: Rc::new(systems),
         }
     }
 
@@ -145,7 +127,7 @@ impl FiniteRun {
         Rc::make_mut(&mut self.run.model)
     }
 
-    /// Returns a system's panel for a lab to adjust. Any `servers`, `hops` or `speech` replace the general ones.
+    /// Returns a system's panel for a lab to adjust.
     pub fn panel_mut(&mut self, index: usize) -> &mut Panel {
         &mut self.model_mut().panels[index]
     }
@@ -190,29 +172,14 @@ impl FiniteRun {
     }
 }
 
-/// Returns the labels of the history chart. A comparison has a row for each system, and a single system one for each
-/// client.
-fn history_rows(clusters: &[RecordedCluster], titles: &[&'static str]) -> Vec<&'static str> {
-    let mut rows = match clusters {
-        [only] => (0..only.n_clients()).map(|client| participant_name(Participant::Client(client))).collect(),
-        _ => titles.to_vec(),
+/// Returns the labels of the history chart.
+fn history_rows(systems: &[System]) -> Vec<&'static str> {
+    let mut rows: Vec<_> = match systems {
+        [only] => (0..n_drawn_clients(only.index.recording())).map(Participant::Client).map(participant_name).collect(),
+        _ => systems.iter().map(|system| system.name).collect(),
     };
     rows.push(FAULTS_ROW);
     rows
-}
-
-/// Returns a panel for each system, and their results in the [`history_rows`].
-fn view_model(clusters: &[RecordedCluster], titles: &[&'static str], lay_out: Option<LayOut>) -> LiveViewModel {
-    let panels = clusters.iter().zip(titles).map(|(cluster, title)| Panel {
-        layouts: lay_out.map(|lay_out| layouts_over_time(cluster.index.recording(), lay_out)).unwrap_or_default(),
-        ..cluster.panel(title)
-    });
-
-    let is_comparison = clusters.len() > 1;
-    let marks = (0_u8..)
-        .zip(clusters)
-        .flat_map(|(nth, cluster)| cluster.results(nth.into(), &|client| if is_comparison { nth } else { client }));
-    LiveViewModel::new(panels.collect(), marks.collect(), Vec::new())
 }
 
 /// Returns the layout from each request on, or nothing if the run has too many clients for a lab's own picture.
@@ -239,97 +206,4 @@ fn layouts_over_time(recording: &dyn Recording, lay_out: LayOut) -> TimeSeries<R
         layouts.restate(operation.invoked, layout_for(&cast));
     }
     layouts
-}
-
-/// Joins a key's sibling sets into the one that a read would return.
-fn merge_sets(values: &mut Vec<StoredValue>) {
-    values.dedup_by(|next, kept| match (&kept.value, &next.value) {
-        (Value::Set(one), Value::Set(other)) if kept.key == next.key && !kept.is_hint && !next.is_hint => {
-            kept.value = Value::union(one, other);
-            true
-        }
-        _ => false,
-    });
-}
-
-/// Returns whether `write` added an item to a set, and has been lost by `at`.
-fn is_item_lost(facts: &RunFacts, write: OpId, at: Tick) -> bool {
-    matches!(facts.operation(write).command, Command::Add(_)) && facts.loss_of(write).is_some_and(|loss| loss.at <= at)
-}
-
-/// Prepares a system's finished run for the picture: what its servers hold at each time, and its anomalies.
-fn recorded_cluster(system: &System) -> RecordedCluster {
-    let System { experiment, index, styles, stored_at, explanations, facts, .. } = system.clone();
-    let has_requests = !experiment.recording.operations().is_empty();
-    let is_merging = experiment.merges;
-    let names = Names::of(index.recording());
-    let holdings_at = Rc::new(move |at| {
-        // Without requests nothing is stored, and re-running a large cluster on every event would be slow.
-        let mut replicas = if has_requests { stored_at(at) } else { Vec::new() };
-        if !is_merging {
-            return holdings(&replicas, names);
-        }
-
-        // Merged writes show one value. Siblings show one each, even if they are equal.
-        replicas.iter_mut().for_each(|(values, _)| merge_sets(values));
-        let mut holdings = holdings(&replicas, names);
-        holdings.iter_mut().for_each(Vec::dedup);
-        holdings
-    });
-
-    // There are no violating operations until the verdicts have been computed.
-    experiment.verdicts();
-    let mut cluster = RecordedCluster::new(index, holdings_at, &experiment.violating_ops());
-    for anomaly in &mut cluster.anomalies {
-        name_anomaly(anomaly, system);
-    }
-    if let Some(facts) = &facts {
-        add_inversions(&mut cluster.anomalies, facts);
-    }
-
-    let n_replicas = experiment.recording.n_replicas();
-    // The replicas after the home replicas are spares, if there are any.
-    let first_spare = u8::try_from(experiment.check_inputs.n_homes).ok().filter(|n| (1..n_replicas).contains(n));
-    RecordedCluster { styles, explanations, facts, first_spare, ..cluster }
-}
-
-/// Sets an anomaly's term and witness from the first guarantee that its operation violates.
-fn name_anomaly(anomaly: &mut Anomaly, system: &System) {
-    let preferred = if system.names_session_anomalies { &ANOMALY_TERMS[SESSION_TERMS] } else { &[] };
-    for &(property, term) in preferred.iter().chain(&ANOMALY_TERMS) {
-        let Some(verdict) = system.experiment.verdict(property) else { continue };
-        let mut violations = verdict.violations.iter();
-        let own = violations.find(|it| is_client_visible(it) && it.operations.first() == Some(&anomaly.op));
-        let Some(own) = own else { continue };
-
-        let witness = own.operations.get(1).copied();
-        let is_lost =
-            system.facts.as_ref().zip(witness).is_some_and(|(facts, write)| is_item_lost(facts, write, anomaly.at));
-        anomaly.term = Some(if is_lost { &labels::LOST_WRITE } else { term });
-        anomaly.witness = witness;
-        return;
-    }
-}
-
-/// Adds the new-old inversions that the linearizability check has missed, because it stops at its first violation.
-fn add_inversions(anomalies: &mut Vec<Anomaly>, facts: &RunFacts) {
-    let inversions = facts.anomalies().iter().filter(|it| it.kind == AnomalyKind::NonMonotonicRead);
-    for &explain::Anomaly { op, at, witness, .. } in inversions {
-        if anomalies.iter().all(|known| known.op != op) {
-            anomalies.push(Anomaly { op, at, term: Some(&labels::NEW_OLD_INVERSION), witness });
-        }
-    }
-}
-
-/// Describes the latest event. In a comparison, each system's sentence follows its name unless they all agree.
-fn caption(clusters: &[RecordedCluster], titles: &[&str], instant: &Instant) -> String {
-    // A comparison is about the results, and has no room for each system's housekeeping.
-    let caption = if clusters.len() > 1 { RecordedCluster::brief_caption } else { RecordedCluster::caption };
-    let captions: Vec<_> =
-        clusters.iter().zip(titles).filter_map(|(cluster, title)| Some((title, caption(cluster, instant)?))).collect();
-    match &captions[..] {
-        [] => clusters.first().map_or("", |first| strings::before_first_event(&first.index, instant.at)).to_owned(),
-        [(_, first), others @ ..] if others.iter().all(|(_, text)| text == first) => first.clone(),
-        _ => captions.iter().map(|(title, text)| format!("{title}: {text}")).collect::<Vec<_>>().join(" "),
-    }
 }

@@ -7,14 +7,13 @@ pub mod comparison;
 pub mod conflicts;
 pub mod counterexample;
 pub mod finite;
+mod finite_caption;
 pub mod limit;
 pub mod live_params;
-pub mod message_styles;
 #[cfg(test)]
 mod narration_tests;
 pub mod page;
 pub mod panels;
-pub mod replay;
 mod rerun;
 pub mod scenario;
 pub mod step_editor;
@@ -28,23 +27,33 @@ use std::rc::Rc;
 use faultline_model::analysis::checks::{
     Finding, Property, Reason, Verdict, Violation, ViolationKind, WriteOrder, acked_write_lost, check_with_awaited,
 };
+use faultline_model::sim::closed_loop::ReplicaSnapshot;
 use faultline_model::sim::history::Command;
-use faultline_model::sim::protocol::{Origin, Protocol, StoredValue};
-use faultline_model::sim::trace::Recording;
-use faultline_model::sim::world::{Run, Setup, run, run_until};
-use faultline_model::units::ids::OpId;
+use faultline_model::sim::protocol::{Origin, StoredValue};
+use faultline_model::sim::trace::{Recording, Trace};
+use faultline_model::sim::world::{Run, Setup, run_watched};
+use faultline_model::units::ids::{Endpoint, OpId};
 use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_model::units::tick::Tick;
+use faultline_viz::cluster::view_model::TimeSeries;
 use faultline_viz::names::Names;
 use faultline_viz::narrated::Narrated;
 use faultline_viz::narration::NarratedProtocol;
+
+/// A replica's stored values, and whether it is up.
+pub type ReplicaState = (Vec<StoredValue>, bool);
+
+/// Receives a replica's state after each event at it.
+pub type Watch<'a, P> = &'a mut dyn FnMut(&ReplicaSnapshot<P>);
 
 /// A finished simulator run with its verdicts.
 #[derive(Clone)]
 pub struct Experiment {
     pub recording: Rc<dyn Recording>,
     /// Each replica's final stored values, and whether it is up.
-    pub replicas: Rc<[(Vec<StoredValue>, bool)]>,
+    pub replicas: Rc<[ReplicaState]>,
+    /// What each replica holds over time.
+    pub holdings: Rc<[TimeSeries<ReplicaState>]>,
     check_inputs: Rc<CheckInputs>,
     /// Computed on demand, because the visualisation renders before the chunk with the checkers has loaded.
     verdicts: Rc<OnceCell<Vec<Verdict>>>,
@@ -111,24 +120,64 @@ impl Experiment {
 
     /// Runs a scenario. The first `n_homes` replicas store every key; the others store only hints.
     pub fn simulate<P: NarratedProtocol>(protocol: &P, setup: &Setup, n_homes: u8) -> Experiment {
-        Experiment::from_run(protocol, run(protocol, setup), n_homes)
+        Experiment::record(protocol, n_homes, |watch| run_watched(protocol, setup, watch))
     }
 
-    /// Wraps a finished run.
-    pub fn from_run<P: NarratedProtocol>(protocol: &P, finished: Run<P>, n_homes: u8) -> Experiment {
-        let replicas = finished.stored_values(protocol);
+    /// Runs a simulation, which must tell its [`Watch`] of each event, and records what the replicas hold.
+    pub fn record<P: NarratedProtocol>(
+        protocol: &P,
+        n_homes: u8,
+        simulate: impl FnOnce(Watch<P>) -> Run<P>,
+    ) -> Experiment {
+        let mut changes = Vec::new();
+        let mut latest: Vec<Option<ReplicaState>> = vec![None; Endpoint::COUNT];
+        let finished = simulate(&mut |&ReplicaSnapshot { at, replica, is_up, state }| {
+            let state = (protocol.holdings(state), is_up);
+            if latest[usize::from(replica)].as_ref() != Some(&state) {
+                latest[usize::from(replica)] = Some(state.clone());
+                changes.push((replica, at, state));
+            }
+        });
+
+        let initial =
+            |replica| TimeSeries::from_iter([(Tick::ZERO, (protocol.holdings(&protocol.replica(replica)), true))]);
+        let mut holdings: Vec<TimeSeries<ReplicaState>> = (0..finished.trace.n_replicas).map(initial).collect();
+        for (replica, at, state) in changes {
+            holdings[usize::from(replica)].push(at, state);
+        }
+
         let origins = finished.origins(protocol);
         let awaited = protocol.awaited(&finished.replicas);
-        let check_inputs = Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() });
-        let recording: Rc<dyn Recording> =
-            Rc::new(Narrated { trace: Rc::new(finished.trace), names: Names::LETTERS, timed_out_reads: Rc::default() });
-        Experiment { check_inputs, ..Experiment::from_recording(recording, replicas) }
+        Experiment {
+            replicas: finished.stored_values(protocol).into(),
+            check_inputs: Rc::new(CheckInputs { origins, awaited, n_homes: n_homes.into() }),
+            ..Experiment::from_recording(Rc::new(Narrated::new(Rc::new(finished.trace))), holdings)
+        }
     }
 
-    /// Wraps a run that was recorded elsewhere, given each replica's final values and whether it is up.
-    pub fn from_recording(recording: Rc<dyn Recording>, replicas: Vec<(Vec<StoredValue>, bool)>) -> Experiment {
-        let check_inputs = Rc::new(CheckInputs { origins: Vec::new(), awaited: Vec::new(), n_homes: replicas.len() });
-        Experiment { recording, replicas: replicas.into(), check_inputs, verdicts: Rc::default(), merges: false }
+    /// Wraps a run that was recorded elsewhere.
+    pub fn from_recording(recording: Rc<dyn Recording>, holdings: Vec<TimeSeries<ReplicaState>>) -> Experiment {
+        Experiment {
+            replicas: states_at(&holdings, recording.end()).into(),
+            check_inputs: Rc::new(CheckInputs { origins: Vec::new(), awaited: Vec::new(), n_homes: holdings.len() }),
+            recording,
+            holdings: holdings.into(),
+            verdicts: Rc::default(),
+            merges: false,
+        }
+    }
+
+    /// Returns each replica's state at a time.
+    pub fn stored_at(&self, at: Tick) -> Vec<ReplicaState> {
+        states_at(&self.holdings, at)
+    }
+
+    /// Returns the trace of a simulated run of the protocol `P`.
+    ///
+    /// # Panics
+    /// If it is any other run.
+    pub fn trace<P: NarratedProtocol>(&self) -> &Trace<P> {
+        Narrated::of(&*self.recording).and_then(Narrated::trace_as).expect("a lab knows the protocol of its run")
     }
 
     /// Gives the servers of a simulated run a lab's own names on the page. Reports keep their ids.
@@ -175,6 +224,10 @@ impl Experiment {
     }
 }
 
+fn states_at(holdings: &[TimeSeries<ReplicaState>], at: Tick) -> Vec<ReplicaState> {
+    holdings.iter().map(|series| series.at(at).cloned().unwrap_or((Vec::new(), true))).collect()
+}
+
 /// Returns whether one client's operation shows a violation, rather than the whole history or cluster.
 fn is_client_visible(violation: &Violation) -> bool {
     match &violation.kind {
@@ -187,17 +240,14 @@ fn is_client_visible(violation: &Violation) -> bool {
 /// Combines the fingerprints of several runs. A single run keeps its own.
 pub fn fingerprint<'a>(experiments: impl Iterator<Item = &'a Experiment>) -> String {
     let mut fingerprints: Vec<String> = experiments.map(|experiment| experiment.recording.fingerprint()).collect();
-    if fingerprints.len() == 1 {
-        return fingerprints.remove(0);
-    }
-    let mut hash = Fnv1a::default();
-    fingerprints.iter().for_each(|fingerprint| hash.bytes(fingerprint.as_bytes()));
-    base32_id(hash.finalize())
+    if fingerprints.len() == 1 { fingerprints.remove(0) } else { combined_fingerprint(fingerprints) }
 }
 
-/// Returns each replica's stored values at `at`, and whether it is up.
-pub fn stored_at<P: Protocol>(protocol: &P, setup: &Setup, at: Tick) -> Vec<(Vec<StoredValue>, bool)> {
-    run_until(protocol, setup, at).stored_values(protocol)
+/// Hashes fingerprints into one.
+pub fn combined_fingerprint(fingerprints: impl IntoIterator<Item = String>) -> String {
+    let mut hash = Fnv1a::default();
+    fingerprints.into_iter().for_each(|fingerprint| hash.bytes(fingerprint.as_bytes()));
+    base32_id(hash.finalize())
 }
 
 /// Compares by identity, because comparing whole traces would cost more than rendering them.

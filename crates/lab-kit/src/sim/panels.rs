@@ -6,7 +6,6 @@ use faultline_model::sim::protocol::StoredValue;
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::units::tick::Tick;
 use faultline_viz::captions::request_name;
-use faultline_viz::cluster::recorded::{Holding, Holdings};
 use faultline_viz::names::Names;
 use faultline_viz::verdicts::{VerdictLine, VerdictStatus};
 
@@ -70,19 +69,6 @@ fn verdict_line(experiment: &Experiment, verdict: &Verdict, caveats: &[(Property
 fn answers_all(experiment: &Experiment) -> bool {
     let RequestCounts { n_asked, n_answered, .. } = request_counts(&*experiment.recording);
     n_asked == n_answered
-}
-
-/// Formats each replica's values as short lines: `x=2`, or `x=2 for B` for a hint.
-pub fn holdings(replicas: &[(Vec<StoredValue>, bool)], names: Names) -> Holdings {
-    let holding = |entry: &StoredValue| {
-        let line = if entry.is_hint {
-            format!("{}={} {}", entry.key, entry.value, names.replace_ids(&entry.about))
-        } else {
-            strings::stored_value(entry)
-        };
-        Holding { line, is_hint: entry.is_hint, write: Some(entry.write) }
-    };
-    replicas.iter().map(|(stored, _)| stored.iter().map(holding).collect()).collect()
 }
 
 /// Formats each replica's values with their protocol metadata, for the replica table.

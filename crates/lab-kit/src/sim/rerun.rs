@@ -17,10 +17,6 @@ use crate::why::{Fault, Rerun};
 const NETWORK_FAULTS: [(&str, &str); 2] = [("loss", "message loss"), ("dup", "message duplication")];
 
 impl<C: SimConfig> Rerun for C {
-    fn is_live(&self) -> bool {
-        self.scenario().live.until.is_some()
-    }
-
     fn faults(&self, names: Names) -> Vec<Fault> {
         let steps = &self.scenario().steps;
         let owner = if self.is_live() { "your" } else { "the" };
@@ -106,7 +102,7 @@ impl<C: SimConfig> Rerun for C {
 
     fn with_setting(&self, key: &str, value: &str) -> Option<C> {
         let mut changed = edited(self, |scenario| scenario.live.changes.retain(|change| change.key != key));
-        super::live_params::set(&mut changed, key, value).then_some(changed)
+        changed.set(key, value).then_some(changed)
     }
 
     fn paused_at(&self, end: Tick) -> C {

@@ -23,8 +23,6 @@ pub struct Fault {
 
 /// The edits that turn a configuration into a rerun. None of them changes the original.
 pub trait Rerun: Config {
-    /// Returns whether the run is open-ended.
-    fn is_live(&self) -> bool;
     /// Lists the faults. One that a setting causes, such as message loss, is there from time zero.
     fn faults(&self, names: Names) -> Vec<Fault>;
     /// Removes one of the [`Self::faults`], with its repair.

@@ -1,13 +1,13 @@
 //! The requests of a cluster's run: from the traces of a live run, or from the log in a finite one's report.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use faultline_model::protocols::{caspaxos, leaderless, multi_leader, raft, single_leader};
+use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::sim::history::Operation;
-use faultline_model::sim::protocol::Protocol;
-use faultline_model::sim::trace::Trace;
+use faultline_model::sim::trace::{Recording, Trace};
 use faultline_model::units::tick::{Tick, parse_duration};
-use faultline_viz::cluster::view_model::AnyTrace;
+use faultline_viz::narrated::Narrated;
 
 #[derive(Clone)]
 pub struct Request {
@@ -22,33 +22,29 @@ pub struct Request {
     pub is_answered: bool,
 }
 
-fn of_protocol<P: Protocol + 'static>(trace: &AnyTrace, system: &str) -> Vec<Request> {
-    let request = |operation: &Operation| {
-        Some(Request {
-            system: system.to_owned(),
-            client: operation.client,
-            server: operation.replica,
-            is_write: operation.command.is_write(),
-            invoked: operation.invoked,
-            returned: operation.returned?,
-            is_answered: operation.outcome.is_answer(),
-        })
-    };
-    trace.downcast_ref::<Trace<P>>().into_iter().flat_map(|trace| &trace.operations).filter_map(request).collect()
+fn request(operation: &Operation, system: &str) -> Option<Request> {
+    Some(Request {
+        system: system.to_owned(),
+        client: operation.client,
+        server: operation.replica,
+        is_write: operation.command.is_write(),
+        invoked: operation.invoked,
+        returned: operation.returned?,
+        is_answered: operation.outcome.is_answer(),
+    })
 }
 
-pub fn from_traces(lab: &str, traces: &[AnyTrace]) -> Vec<Request> {
-    let leaderless_prefix = if lab == "cap" { "AP: " } else { "" };
-    let requests = |trace| {
-        [
-            of_protocol::<caspaxos::CasPaxos>(trace, "CP: "),
-            of_protocol::<leaderless::Leaderless>(trace, leaderless_prefix),
-            of_protocol::<multi_leader::MultiLeader>(trace, ""),
-            of_protocol::<raft::Raft>(trace, ""),
-            of_protocol::<single_leader::SingleLeader>(trace, ""),
-        ]
-    };
-    traces.iter().flat_map(requests).flatten().collect()
+pub fn from_traces(lab: &str, traces: &[Rc<dyn Recording>]) -> Vec<Request> {
+    let requests = traces.iter().flat_map(|trace| {
+        let is_consensus = Narrated::of(&**trace).and_then(Narrated::trace_as::<Trace<CasPaxos>>).is_some();
+        let system = match lab {
+            "cap" if is_consensus => "CP: ",
+            "cap" => "AP: ",
+            _ => "",
+        };
+        trace.operations().iter().filter_map(|operation| request(operation, system))
+    });
+    requests.collect()
 }
 
 /// A line such as `CP: 22      c0 write x=1: done`.

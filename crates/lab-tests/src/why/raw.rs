@@ -1,17 +1,14 @@
 //! What a run did, read from its trace with none of the code that explains it.
 
 use std::ops::RangeInclusive;
-use std::rc::Rc;
 
 use faultline_model::partitioning::store::{Hop, StoreRun};
-use faultline_model::protocols::{caspaxos, leaderless, multi_leader, raft, single_leader};
 use faultline_model::sim::network::for_each_link;
 use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::scenario::{Action, Links};
-use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, Recording, Trace};
+use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, Recording};
 use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
-use faultline_viz::cluster::view_model::AnyTrace;
 
 const FOR_EVER: Tick = Tick(u64::MAX);
 /// The starts of the labels of those messages that give their receiver a value.
@@ -48,22 +45,7 @@ impl Message {
     }
 }
 
-fn recording<P: Protocol + 'static>(trace: &AnyTrace) -> Option<Rc<dyn Recording>> {
-    Some(trace.clone().downcast::<Trace<P>>().ok()?)
-}
-
 impl RawRun {
-    pub fn from_live(trace: &AnyTrace) -> RawRun {
-        let candidates = [
-            recording::<caspaxos::CasPaxos>(trace),
-            recording::<leaderless::Leaderless>(trace),
-            recording::<multi_leader::MultiLeader>(trace),
-            recording::<raft::Raft>(trace),
-            recording::<single_leader::SingleLeader>(trace),
-        ];
-        RawRun::new(&*candidates.into_iter().flatten().next().expect("a known protocol"))
-    }
-
     pub fn new(trace: &dyn Recording) -> RawRun {
         let mut raw = RawRun::default();
         for (id, record) in (0..).zip(trace.messages()) {

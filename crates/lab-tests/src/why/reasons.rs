@@ -212,5 +212,5 @@ pub fn check_links<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
 
 pub fn live_runs<C: LiveLab>(config: &C) -> Option<Vec<RawRun>> {
     let until = config.scenario().live.until?;
-    Some(C::simulate(&phases(config), until).traces.iter().map(RawRun::from_live).collect())
+    Some(C::simulate(&phases(config), until).traces.iter().map(|trace| RawRun::new(&**trace)).collect())
 }

@@ -161,6 +161,11 @@ impl RecordedRun {
         self.stored[..until].iter().rev().find(|(_, id, _)| *id == replica).map_or(&[], |(.., values)| values)
     }
 
+    /// Returns each change of a replica's stored values in time order: the time, the replica and its new values.
+    pub fn stored_changes(&self) -> impl Iterator<Item = (Tick, u8, &[String])> {
+        self.stored.iter().map(|(at, replica, values)| (*at, *replica, &values[..]))
+    }
+
     /// Serialises the run as a header and then one line for each record, whose first letter gives its kind.
     pub fn to_text(&self) -> String {
         let RecordedRun { n_replicas, n_clients, end, is_truncated, .. } = self;

@@ -11,14 +11,14 @@ use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use super::actions::is_partitioned;
-use super::draw::{self, Utterance};
+use super::draw;
 use super::hit_targets::{self, HitTarget, hit_targets};
-use super::instant::Instant;
+use super::instant::{Instant, RunKind};
 use super::labels::{self, Anchor, Label, render_labels, visible_labels};
 use super::layout::{BAND_HEIGHT, ClusterLayout, PictureStyle};
 use super::snapshot::ClusterSnapshot;
 use super::spotlight::Spotlight;
-use super::view_model::{ClusterRun, Panel, Participant, ServerView};
+use super::view_model::{ClusterRun, Participant, Speech};
 use super::viewpoint;
 use crate::shapes::{Rect, centred_rect, centred_text, coord, translate, view_box};
 
@@ -76,41 +76,11 @@ pub struct OverlayContext<'a> {
     pub is_asking: bool,
 }
 
-/// Computes the picture of a finished run on demand. A function value, so that live pages do not load its code.
-#[derive(Clone)]
-pub struct Replay(pub Rc<ReplayFn>);
-
-type ReplayFn = dyn Fn(&Panel, &Rc<ClusterLayout>, &ClusterSnapshot, Tick) -> ReplayFrame;
-
-/// One instant of a finished run.
-pub struct ReplayFrame {
-    pub servers: Vec<ServerView>,
-    pub utterances: Vec<Utterance>,
-    /// Stored values, notes and link markers.
-    pub annotations: Html,
-    pub messages: Html,
-}
-
-impl PartialEq for Replay {
-    fn eq(&self, other: &Replay) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl std::fmt::Debug for Replay {
-    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        formatter.write_str("Replay")
-    }
-}
-
 /// What the picture of one system shows at one time. The drawing and the description are both made from it.
 pub struct SystemFrame<'a> {
     pub layout: &'a Rc<ClusterLayout>,
     pub snapshot: ClusterSnapshot,
-    pub utterances: Vec<Utterance>,
-    annotations: Option<Html>,
-    /// `None` for all of the panel's own.
-    messages: Option<Html>,
+    pub speeches: Vec<Speech>,
 }
 
 /// Height of the title above each of several systems in a static view.
@@ -253,35 +223,19 @@ impl Canvas {
         let panel = &model.panels[index];
         let layout = panel.layouts.at(at).unwrap_or(&self.layouts[index]);
         let mut snapshot = ClusterSnapshot::at(panel, layout, actions, at, *stale_from);
-        let mut replayed = Vec::new();
-        let mut annotations = None;
-        let mut messages = None;
-        if let Some(frame) = panel.replay.as_ref().map(|replay| replay.0(panel, layout, &snapshot, at)) {
-            if panel.servers.is_empty() {
-                snapshot.servers = frame.servers;
-            }
-            replayed = frame.utterances;
-            annotations = Some(frame.annotations);
-            messages = panel.hops.is_empty().then_some(frame.messages);
-        }
-        let mut utterances = self.instant(at).utterances(panel, replayed);
+        let mut speeches = self.instant(at).speeches(panel);
         if let Some(server) = self.staging.viewpoint() {
-            messages = Some(viewpoint::restrict(server, (panel, layout, at), &mut snapshot, &mut utterances));
+            viewpoint::restrict(server, layout, &mut snapshot, &mut speeches);
         }
-        SystemFrame { layout, snapshot, utterances, annotations, messages }
+        SystemFrame { layout, snapshot, speeches }
     }
 
     /// Returns the layers of one system, and whether its partition line is in force.
     fn layers(&self, index: usize, at: Tick, has_pressable_labels: bool) -> (Html, bool) {
         let panel = &self.run.model.panels[index];
-        let is_finished_run = panel.replay.is_some();
-        let SystemFrame { layout, mut snapshot, mut utterances, annotations, messages } = self.frame(index, at);
-        // In a finished run, the links of a scaled picture may begin at a bubble, which must then stay visible.
-        if is_finished_run && !layout.is_in_pixels() {
-            keep_side_bubbles(&mut utterances, layout);
-        }
+        let SystemFrame { layout, mut snapshot, speeches } = self.frame(index, at);
 
-        let labels = self.labels(index, at, layout, &snapshot, &utterances);
+        let labels = self.labels(index, at, layout, &snapshot, &speeches);
         clear_notes_under_labels(&mut snapshot, &labels, layout);
         let is_interactive = has_pressable_labels && self.spotlight.is_none();
         let label_layer = memo((layout.clone(), labels, is_interactive), |(layout, labels, is_interactive)| {
@@ -293,13 +247,16 @@ impl Canvas {
         let snapshot = Rc::new(snapshot);
         let partition = layout.partition_links.as_ref();
         let is_divided = partition.is_some_and(|links| is_partitioned(&self.run.actions, at, links));
-        let has_client_menus = is_finished_run;
+        let has_client_menus = self.run.kind == RunKind::Finite;
         let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, has_client_menus));
 
-        let own_parts = self.own_parts(index, at, layout, &snapshot, annotations);
-        let messages = messages.unwrap_or_else(|| draw::messages(panel, layout, at));
+        let own_parts = self.own_parts(index, at, layout, &snapshot);
+        let messages = match self.staging.viewpoint() {
+            Some(server) => viewpoint::messages(server, panel, layout, at),
+            None => draw::messages(panel, layout, at),
+        };
         let rings = draw::rings(panel, layout, at);
-        let drawing_with = |own_parts| drawing(layout, snapshot, rings, own_parts, messages, utterances);
+        let drawing_with = |own_parts| drawing(layout, snapshot, rings, own_parts, messages, speeches);
         let spotlight = self.spotlight_on(index);
         let is_spotlight_elsewhere = spotlight.is_none() && self.spotlight.is_some();
         let drawing = match spotlight {
@@ -324,26 +281,18 @@ impl Canvas {
         at: Tick,
         layout: &ClusterLayout,
         snapshot: &ClusterSnapshot,
-        utterances: &[Utterance],
+        speeches: &[Speech],
     ) -> Vec<Label> {
         let own = self.run.model.panels[index].labels.at(at).map_or(&[][..], Vec::as_slice);
-        let speeches: Vec<_> = utterances.iter().map(|utterance| utterance.speech).collect();
-        let labels = visible_labels(own, layout, snapshot, &speeches);
+        let labels = visible_labels(own, layout, snapshot, speeches);
         if self.spotlight.is_none() {
             return labels;
         }
         self.spotlight_on(index).map(|spotlight| spotlight.labels(&labels)).unwrap_or_default()
     }
 
-    /// Renders a lane's title, a finished run's annotations and the lab's overlay.
-    fn own_parts(
-        &self,
-        index: usize,
-        at: Tick,
-        layout: &Rc<ClusterLayout>,
-        snapshot: &ClusterSnapshot,
-        annotations: Option<Html>,
-    ) -> Html {
+    /// Renders a lane's title and the lab's overlay.
+    fn own_parts(&self, index: usize, at: Tick, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
         let title = self.title(index);
         let band = (layout.is_lane && !title.is_empty()).then(|| title_band(title, layout));
         let Canvas { run, staging, is_asking, .. } = self;
@@ -352,7 +301,6 @@ impl Canvas {
         html! {
             <>
                 <g aria-hidden="true">{ for band }</g>
-                <g aria-hidden="true">{ for annotations }</g>
                 <g>{ (self.overlay)(&context) }</g>
             </>
         }
@@ -366,10 +314,10 @@ fn drawing(
     rings: Html,
     own: Html,
     messages: Html,
-    utterances: Vec<Utterance>,
+    speeches: Vec<Speech>,
 ) -> Html {
     let topology = memo((layout.clone(), snapshot), |(layout, snapshot)| draw::topology(layout, snapshot));
-    let clients = memo((layout.clone(), utterances), |(layout, utterances)| draw::clients_saying(layout, utterances));
+    let clients = memo((layout.clone(), speeches), |(layout, speeches)| draw::clients(layout, speeches));
 
     // Screen readers get the description instead of these loose letters and numbers.
     html! {
@@ -401,15 +349,6 @@ fn clear_notes_under_labels(snapshot: &mut ClusterSnapshot, labels: &[Label], la
     for (anchor, server) in (0..).map(Anchor::Server).zip(&mut snapshot.servers) {
         if labels.iter().any(|label| label.anchor == anchor) && labels::position(anchor, layout).is_some() {
             server.notes.clear();
-        }
-    }
-}
-
-/// Fills each empty bubble that is beside its client, because a finished run's links begin at that bubble.
-fn keep_side_bubbles(utterances: &mut [Utterance], layout: &ClusterLayout) {
-    for (utterance, slot) in utterances.iter_mut().zip(&layout.clients) {
-        if utterance.speech.text.is_empty() && slot.is_some_and(|slot| slot.bubble.tail.0 < slot.bubble.corner.0) {
-            utterance.speech.text = "…";
         }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! In a layout made from a cast, servers never move. The run's first partition decides their order, and room for rifts
 //! and hints is reserved from the start. A quiet link would crowd the picture, so it appears only under a message or a
-//! cut of its own. A run with more than `CLIENTS_MAX` clients gets the general layout in `recorded`.
+//! cut of its own. A run with more than `CLIENTS_MAX` clients gets the general layout.
 
 use faultline_model::sim::scenario::{Action, Links, Step};
 use faultline_model::sim::trace::Recording;

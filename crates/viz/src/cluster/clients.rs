@@ -1,5 +1,4 @@
-//! Derives client results and speech bubbles from a run's operation history. Shared by all labs whose clients write and
-//! read.
+//! The clients of a live run, who count up: what each request did to the counter, and its caption.
 
 use faultline_model::analysis::explain::{Anomaly, AnomalyKind, RunFacts};
 use faultline_model::sim::history::{Command, Operation, Value};
@@ -9,11 +8,13 @@ use faultline_model::units::tick::Tick;
 
 use super::draw::participant_name;
 use super::labels;
+use super::notation::Notation;
 use super::requests::Requests;
-use super::view_model::{
-    ClientResult, Expression, OpStatus, Participant, SecondLine, Speech, SpeechBuilder, TimeSeries, ValueCard,
-    ValueStyle,
-};
+use super::responses::{Flaw, Judgement, REFUSED, Responses};
+use super::view_model::{ClientResult, OpStatus, Participant, Speech, TimeSeries};
+
+/// How long a client's bubble reports a lost write, even though the client keeps writing.
+const LOSS_DURATION: Tick = Tick::from_millis(25);
 
 /// Adds `n_clients` clients to a setup, with the given message delay and client timeout.
 pub fn with_clients(setup: Setup, n_clients: u8, delay: Tick, timeout: Tick) -> Setup {
@@ -37,19 +38,10 @@ pub struct CompletedOp {
     pub values: [Option<i64>; 2],
     /// The newest value acknowledged before this operation was invoked.
     pub newest: i64,
-    /// What was wrong with the response. A write can only be lost later.
-    pub anomaly: Option<Anomaly>,
+    /// Whether anything was wrong with the response. A write can only be lost later.
+    is_flawed: bool,
     pub status: OpStatus,
 }
-
-/// The bubble of a client that was refused.
-pub const REFUSED: Speech = Speech {
-    text: "Refused",
-    cards: [None; 2],
-    second_line: SecondLine::None,
-    expression: Expression::Failed,
-    term: Some(&labels::REFUSAL),
-};
 
 /// Everything the clients observed in a run.
 pub struct ClientHistory {
@@ -62,32 +54,6 @@ pub struct ClientHistory {
 }
 
 impl CompletedOp {
-    fn new(facts: &RunFacts, op: usize, anomaly: Option<Anomaly>, newest: &TimeSeries<i64>) -> CompletedOp {
-        let operation = &facts.operations()[op];
-        let is_read = !operation.command.is_write();
-        let status = if is_read && anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::StaleRead) {
-            OpStatus::Anomaly
-        } else if operation.outcome.is_done() {
-            OpStatus::Ok
-        } else {
-            OpStatus::Failed
-        };
-
-        CompletedOp {
-            op,
-            client: operation.client,
-            is_read,
-            values: if is_read {
-                read_values(operation, facts.initial_value())
-            } else {
-                [Some(written_value(operation)), None]
-            },
-            newest: newest.at(operation.invoked).copied().unwrap_or_default(),
-            anomaly,
-            status,
-        }
-    }
-
     pub fn value(&self) -> i64 {
         self.values.iter().copied().flatten().max().unwrap_or_default()
     }
@@ -96,7 +62,7 @@ impl CompletedOp {
     pub fn explain_older_value(&self) -> Option<String> {
         let value = self.value();
         let newest = self.newest;
-        (self.is_read && self.anomaly.is_none() && value < newest).then(|| {
+        (self.is_read && !self.is_flawed && value < newest).then(|| {
             format!(
                 "The {value} was unconfirmed when the write of {newest} began, so either may count as the later one. \
                  The read is not stale."
@@ -114,68 +80,52 @@ pub fn client_history(
     system: usize,
     n_clients: u8,
     row: fn(u8) -> u8,
-    refusal: Speech,
+    refusal: &Speech,
 ) -> ClientHistory {
     let operations = facts.operations();
     let newest = newest_acknowledged(operations, facts.initial_value());
+    let notation = Notation::counting_from(facts.initial_value());
+    let responses = Responses { operations, judgements: judgements(facts), notation };
 
-    let mut bubbles = SpeechBuilder::default();
     let mut ops_and_results: Vec<(CompletedOp, ClientResult)> = Vec::new();
-    for ((op, operation), Problems { anomaly, lost_at }) in operations.iter().enumerate().zip(problems_by_op(facts)) {
-        let client = operation.client;
-        bubbles.say(client, operation.invoked, request_speech(operation));
-        let Some(returned) = operation.returned else { continue };
-
-        let completed = CompletedOp::new(facts, op, anomaly, &newest);
-        let has_refusal = anomaly.is_some_and(|anomaly| anomaly.is_refused);
-        let (response, caption) = describe_response(facts, &completed);
-        bubbles.say(client, returned, if has_refusal { refusal } else { response });
-        if let Some(lost_at) = lost_at {
-            bubbles.report_loss(client, lost_at, written_value(operation));
-        }
-
-        let result = ClientResult {
-            row: row(client),
-            is_read: completed.is_read,
-            invoked: operation.invoked,
-            returned,
-            status: completed.status,
-            values: if completed.status == OpStatus::Failed { [None; 2] } else { completed.values },
-            wait: None,
-            lost_at,
-            has_refusal,
-            goes_back: anomaly.is_some_and(|anomaly| anomaly.kind == AnomalyKind::NonMonotonicRead),
-            origin: Some((system, operation.id)),
-            caption,
+    for (op, operation) in operations.iter().enumerate() {
+        let Some(result) = responses.result(operation, row(operation.client)) else { continue };
+        let completed = CompletedOp {
+            op,
+            client: operation.client,
+            is_read: result.is_read,
+            values: responses.numbers(operation),
+            newest: newest.at(operation.invoked).copied().unwrap_or_default(),
+            status: result.status,
+            is_flawed: result.status != OpStatus::Ok || result.goes_back,
         };
-        ops_and_results.push((completed, result));
+        let caption = caption(&responses, &completed, &result);
+        ops_and_results.push((completed, ClientResult { origin: Some((system, operation.id)), caption, ..result }));
     }
 
     ops_and_results.sort_by_cached_key(|(_, result)| result.returned);
     let (ops, results) = ops_and_results.into_iter().unzip();
-    let requests = Requests::from_operations(operations);
-    ClientHistory { ops, results, requests, speech: bubbles.build(n_clients), newest }
+    let speech = responses.speech(n_clients, refusal, LOSS_DURATION);
+    ClientHistory { ops, results, requests: Requests::from_operations(operations), speech, newest }
 }
 
-/// What goes wrong with one operation.
-#[derive(Clone, Default)]
-struct Problems {
-    /// What was wrong with its response.
-    anomaly: Option<Anomaly>,
-    lost_at: Option<Tick>,
-}
-
-fn problems_by_op(facts: &RunFacts) -> Vec<Problems> {
-    let mut problems = vec![Problems::default(); facts.operations().len()];
-    for anomaly in facts.anomalies() {
-        let op = anomaly.op.0 as usize;
-        match anomaly.kind {
-            AnomalyKind::LostWrite => problems[op].lost_at = Some(anomaly.at),
-            AnomalyKind::TwoLeaders => {}
-            _ => problems[op].anomaly = Some(*anomaly),
+fn judgements(facts: &RunFacts) -> Vec<Judgement> {
+    let mut judgements = vec![Judgement::default(); facts.operations().len()];
+    for &Anomaly { kind, op, at, witness, is_refused, .. } in facts.anomalies() {
+        let judgement = &mut judgements[op.0 as usize];
+        let is_read = !facts.operation(op).command.is_write();
+        match kind {
+            AnomalyKind::LostWrite => judgement.lost_at = Some(at),
+            AnomalyKind::StaleRead if is_read => {
+                judgement.flaw = Some(Flaw { term: Some(&labels::STALE_READ), witness })
+            }
+            AnomalyKind::NonMonotonicRead => {
+                judgement.flaw = Some(Flaw { term: Some(&labels::NON_MONOTONIC_READ), witness });
+            }
+            _ => judgement.is_refused |= is_refused,
         }
     }
-    problems
+    judgements
 }
 
 /// Returns the greatest value acknowledged so far, over time.
@@ -198,91 +148,35 @@ fn newest_acknowledged(operations: &[Operation], initial: i64) -> TimeSeries<i64
     newest
 }
 
-fn request_speech(operation: &Operation) -> Speech {
-    if operation.command.is_write() {
-        Speech::with_value("Write", written_value(operation), ValueStyle::Latest, Expression::Calm)
-    } else {
-        Speech::from_text("Read", Expression::Calm)
-    }
-}
-
-/// Returns the number in a plain write, or else 0.
-fn written_value(operation: &Operation) -> i64 {
-    if let Command::Write(value) = &operation.command { Value::number(Some(value)) } else { 0 }
-}
-
-/// Returns the newest one or two values that a read saw, the older first. A read of nothing gives the `initial` value.
-fn read_values(operation: &Operation, initial: i64) -> [Option<i64>; 2] {
-    let mut seen: Vec<i64> = Vec::new();
-    for value in operation.outcome.seen().iter().map(|seen| Value::number(Some(&seen.value))) {
-        seen.insert(seen.partition_point(|other| *other <= value), value);
-    }
-
-    match seen[..] {
-        [.., older, newer] => [Some(older), Some(newer)],
-        [only] => [Some(only), None],
-        [] => [Some(initial), None],
-    }
-}
-
 /// Returns the marks of one client's results in any run.
 pub fn marks_of_client(facts: &RunFacts, client: u8) -> Vec<ClientResult> {
-    let n_clients = facts.operations().iter().map(|operation| operation.client + 1).max().unwrap_or_default();
-    let mut marks = client_history(facts, 0, n_clients, |client| client, REFUSED).results;
+    let mut marks = client_history(facts, 0, 0, |client| client, &REFUSED).results;
     marks.retain(|mark| mark.row == client);
-    let is_number = |value: &Value| matches!(value, Value::Number(_));
-    for mark in &mut marks {
-        let operation = mark.origin.map(|(_, op)| facts.operation(op));
-        let has_number = operation.is_some_and(|operation| match &operation.command {
-            Command::Write(value) => is_number(value),
-            Command::Read => operation.outcome.seen().iter().all(|seen| is_number(&seen.value)),
-            _ => false,
-        });
-        if !has_number {
-            mark.values = [None; 2];
-        }
-    }
     marks
 }
 
-/// Returns the client's speech bubble for a response, and the caption of its mark in the history chart.
-fn describe_response(facts: &RunFacts, op: &CompletedOp) -> (Speech, String) {
+/// Returns the caption of a response's mark in the history chart.
+fn caption(responses: &Responses, op: &CompletedOp, result: &ClientResult) -> String {
     let who = participant_name(Participant::Client(op.client));
     let value = op.value();
+    let request = if op.is_read { format!("{who}’s read") } else { format!("{who}’s write of {value}") };
 
-    if let Some(Anomaly { kind: AnomalyKind::NonMonotonicRead, witness: Some(earlier), .. }) = op.anomaly {
-        let seen = facts.operation(earlier).outcome.seen().iter();
-        let newer = seen.map(|seen| Value::number(Some(&seen.value))).max().unwrap_or_default();
-        let speech = anomalous_read(value, SecondLine::After(newer), &labels::NON_MONOTONIC_READ);
-        return (speech, format!("{who} got {value}, a non-monotonic read: {newer} had already been read"));
+    if result.goes_back
+        && let Some(earlier) = responses.judgements[op.op].flaw.and_then(|flaw| flaw.witness)
+    {
+        let newer = responses.numbers(&responses.operations[earlier.0 as usize]).into_iter().flatten().max();
+        return format!("{who} got {value}, a non-monotonic read: {} had already been read", newer.unwrap_or_default());
     }
 
-    if op.status == OpStatus::Failed {
-        let speech = Speech { term: Some(&labels::TIMEOUT), ..Speech::from_text("Timed out", Expression::Failed) };
-        let request = if op.is_read { format!("{who}’s read") } else { format!("{who}’s write of {value}") };
-        let is_refused = op.anomaly.is_some_and(|anomaly| anomaly.is_refused);
-        let caption = if is_refused { format!("{request} was refused") } else { format!("{request} timed out") };
-        return (speech, caption);
+    match op.status {
+        OpStatus::Failed if result.has_refusal => format!("{request} was refused"),
+        OpStatus::Failed => format!("{request} timed out"),
+        OpStatus::Anomaly => format!("{who} got {value}, a stale read: the latest value was {}", op.newest),
+        OpStatus::Ok if op.is_read => {
+            format!("{who} got {}", op.values.iter().flatten().map(i64::to_string).collect::<Vec<_>>().join(" and "))
+        }
+        OpStatus::Ok => format!("{request} was saved"),
     }
-
-    if !op.is_read {
-        let speech = Speech::with_value("Saved", value, ValueStyle::Latest, Expression::Good);
-        return (speech, format!("{who}’s write of {value} was saved"));
-    }
-
-    if op.status == OpStatus::Anomaly {
-        let speech = anomalous_read(value, SecondLine::ShouldBe(op.newest), &labels::STALE_READ);
-        return (speech, format!("{who} got {value}, a stale read: the latest value was {}", op.newest));
-    }
-
-    let cards = op.values.map(|value| value.map(|value| ValueCard { value, style: ValueStyle::Latest }));
-    let speech = Speech { text: "Got", cards, expression: Expression::Good, ..Speech::default() };
-    let values = op.values.iter().flatten().map(i64::to_string).collect::<Vec<_>>().join(" and ");
-    (speech, format!("{who} got {values}"))
-}
-
-fn anomalous_read(value: i64, second_line: SecondLine, term: &'static labels::Term) -> Speech {
-    Speech { second_line, term: Some(term), ..Speech::with_value("Got", value, ValueStyle::Anomalous, Expression::Bad) }
 }
 
 /// Summarises client results up to a time as fragments, each flagged if it reports an anomaly.

@@ -1,72 +1,38 @@
 //! Converts the messages of a trace into the [`MessageHop`]s that the cluster view animates.
 
-use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::sim::network::for_each_link;
-use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::scenario::{Action, Step};
-use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Payload, Trace};
-use faultline_model::units::ids::Endpoint;
+use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Recording};
+use faultline_model::sim::world::TIME_MAX;
+use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
 
-use super::view_model::{MessageGlyph, MessageHop, Participant, ValueCard, ValueStyle};
+use super::notation::Notation;
+use super::view_model::{MessageHop, Participant};
+use crate::narrated::Narrated;
+use crate::narration::labels::{COPY, glyph_of_label};
 
-/// Converts a trace's messages. For a message between servers, `glyph_of` returns its glyph and whether it belongs to a
-/// write, or `None` to hide it.
-pub fn message_hops<P: Protocol>(
-    trace: &Trace<P>,
-    glyph_of: impl Fn(&P::Message) -> Option<(MessageGlyph, bool)>,
-) -> Vec<MessageHop> {
-    let hops = trace.messages_with_payloads().filter_map(|(record, payload)| {
-        let (glyph, is_write) = match payload {
-            Payload::Peer(message) => glyph_of(message)?,
-            other => client_glyph(other, &trace.operations)?,
+/// Converts every message of a run, in the order of their ids.
+pub fn message_hops(recording: &dyn Recording, notation: Notation) -> impl Iterator<Item = MessageHop> {
+    let narrator = Narrated::of(recording).map(|narrated| &narrated.trace);
+
+    (0..).map(MessageId).zip(recording.messages()).map(move |(id, record)| {
+        let (glyph, is_duplicate) = if let Some(narrator) = narrator {
+            (narrator.glyph(id, notation), narrator.is_duplicate(id))
+        } else {
+            let label = recording.label(id);
+            (glyph_of_label(label.trim_end_matches(COPY), record.to, notation), label.ends_with(COPY))
         };
-        Some(hop(record, glyph, is_write, &trace.steps))
-    });
-    hops.collect()
-}
 
-fn hop(record: &MessageRecord, glyph: MessageGlyph, is_write: bool, steps: &[Step]) -> MessageHop {
-    // A message that was held arrives late.
-    let arrived = if record.status == DeliveryStatus::Delivered { record.ended } else { None };
-    MessageHop {
-        from: to_participant(record.from),
-        to: to_participant(record.to),
-        sent: record.sent,
-        due: arrived.unwrap_or(record.due),
-        lost: lost_at(record, steps),
-        glyph,
-        is_write,
-        is_used: false,
-        moot_from: None,
-    }
-}
-
-/// Returns the glyph of a client request or response, and whether it belongs to a write. Returns `None` for other
-/// messages.
-fn client_glyph<M>(payload: &Payload<M>, operations: &[Operation]) -> Option<(MessageGlyph, bool)> {
-    let card = |value| MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest });
-    match payload {
-        Payload::Request(request) => Some(match &request.action {
-            Command::Write(value) => (card(Value::number(Some(value))), true),
-            Command::Withdraw(_) => (MessageGlyph::Request, true),
-            _ => (MessageGlyph::Request, false),
-        }),
-        Payload::Answer(answer) => {
-            let is_write = operations.get(answer.op.0 as usize).is_some_and(|operation| operation.command.is_write());
-            Some(match (&answer.outcome, is_write) {
-                (Outcome::Done(_), true) => (MessageGlyph::Ack, true),
-                (Outcome::Done(seen), false) => match &seen[..] {
-                    [.., one, other] => {
-                        (MessageGlyph::Siblings([one, other].map(|seen| Value::number(Some(&seen.value)))), false)
-                    }
-                    _ => (card(Value::number(seen.last().map(|seen| &seen.value))), false),
-                },
-                _ => (MessageGlyph::Nack, is_write),
-            })
+        let released = record.ended.unwrap_or(TIME_MAX);
+        MessageHop {
+            held_until: (record.was_held && released > record.due).then_some(released),
+            lost: lost_at(record, recording.steps()),
+            is_routine: recording.is_routine(id),
+            is_duplicate,
+            ..MessageHop::new(to_participant(record.from), to_participant(record.to), [record.sent, record.due], glyph)
         }
-        _ => None,
-    }
+    })
 }
 
 /// Converts a simulator endpoint, for views that draw no coordinators.

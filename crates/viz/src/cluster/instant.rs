@@ -8,9 +8,8 @@
 use faultline_model::units::tick::Tick;
 
 use super::actions::{UserAction, UserActionKind, is_fault};
-use super::draw::Utterance;
 use super::requests::RequestSpan;
-use super::view_model::{ClientResult, ClusterRun, Expression, Panel, Speech};
+use super::view_model::{ClientResult, ClusterRun, Expression, Panel, Speech, TimeSeries};
 
 /// The bubble of a client whose result a question may be about.
 pub const UNKNOWN: &str = "?";
@@ -50,24 +49,23 @@ impl<'a> Instant<'a> {
         &self.run.model.results[..self.run.model.n_results(self.at)]
     }
 
-    /// Returns each client's bubble. `replayed` is what the clients of a finished run last said.
-    pub fn utterances(&self, panel: &Panel, replayed: Vec<Utterance>) -> Vec<Utterance> {
-        let spoken = panel.speech.iter().map(|series| series.at(self.at).copied().unwrap_or_default().into());
-        let latest = if panel.speech.is_empty() { replayed } else { spoken.collect() };
-        let shown = |(client, utterance): (u8, Utterance)| {
-            let is_current = if utterance.speech.is_loss() {
-                // A finished run's verdict on a write stands for as long as no running server has it.
-                panel.speech.is_empty() || self.shown_loss(panel, client).is_some()
-            } else {
-                self.pending(panel, client).is_some() || self.shown_result(panel, client).is_some()
-            };
-            match () {
-                () if self.is_asked_about(panel, client) => Speech::from_text(UNKNOWN, Expression::Calm).into(),
-                () if is_current => utterance,
-                () => Utterance::default(),
+    /// Returns each client's bubble.
+    pub fn speeches(&self, panel: &Panel) -> Vec<Speech> {
+        let shown = |(client, said): (u8, &TimeSeries<Speech>)| {
+            if self.is_asked_about(panel, client) {
+                return Speech::from_text(UNKNOWN, Expression::Calm);
             }
+
+            let is_current = |speech: &&Speech| {
+                if speech.is_loss() {
+                    self.shown_loss(panel, client).is_some()
+                } else {
+                    self.pending(panel, client).is_some() || self.shown_result(panel, client).is_some()
+                }
+            };
+            said.at(self.at).filter(is_current).cloned().unwrap_or_default()
         };
-        (0..).zip(latest).map(shown).collect()
+        (0..).zip(&panel.speech).map(shown).collect()
     }
 
     /// Returns whether a client's bubble still shows this result.
@@ -136,7 +134,7 @@ impl<'a> Instant<'a> {
         (!is_superseded && !self.is_retired_by_change(returned)).then_some(request)
     }
 
-    /// Returns when the client of a live run lost a write, if its bubble still says so.
+    /// Returns when a client lost a write, if its bubble still says so.
     fn shown_loss(&self, panel: &Panel, client: u8) -> Option<Tick> {
         let (since, speech) = panel.speech.get(usize::from(client))?.entry_at(self.at)?;
         (speech.is_loss() && !self.is_retired_by_change(*since)).then_some(*since)

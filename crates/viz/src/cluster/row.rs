@@ -3,6 +3,7 @@
 //! Ana's links arch above the row and Ben's below it, so that no two cross. Each bubble takes the corner that its
 //! client's links leave free.
 
+use super::cast::Cast;
 use super::labels::Anchor;
 use super::layout::{Bubble, ClientSlot, ClusterLayout, LinkCurve, PictureStyle, RING_RADIUS};
 use super::view_model::Participant::{Client, Server};
@@ -15,11 +16,11 @@ const ROOMY_N_MAX: u8 = 5;
 /// How far above the row the lowest arch passes.
 const RISE_MIN: f64 = 27.0;
 /// The room above the highest arch, for the messages on it.
-const HEADROOM: f64 = 23.0;
+pub(super) const HEADROOM: f64 = 23.0;
 /// The share of its control points' height that an arch reaches.
 const ARCH_SHARE: f64 = 0.75;
 /// The distance of a label's middle from the row, or from a bubble.
-const SERVER_LABEL_DISTANCE: f64 = 32.0;
+pub(super) const SERVER_LABEL_DISTANCE: f64 = 32.0;
 const BUBBLE_LABEL_DISTANCE: f64 = 13.0;
 
 /// The sizes of the picture.
@@ -62,29 +63,44 @@ const NARROW: Geometry = Geometry {
 const CROWDED: Geometry = Geometry { radius: 23.0, edge: 29.0, aisle: 10.0, ..NARROW };
 
 impl ClusterLayout {
-    /// Lays out `n` replicas in a row, or returns `None` if there is no room for them.
+    /// Lays out `n` replicas in a row, for clients that ask all of them. Returns `None` if there is no room.
     pub fn row(n: u8, is_narrow: bool) -> Option<ClusterLayout> {
-        let geometry = match is_narrow {
-            false => WIDE,
-            true if n <= ROOMY_N_MAX => NARROW,
-            true => CROWDED,
-        };
-        let mut layout = ClusterLayout {
-            style: PictureStyle::Row,
-            size: geometry.size,
-            is_narrow,
-            has_rings: true,
-            servers: geometry.replicas(n)?,
-            ..ClusterLayout::default()
-        };
-
-        add_clients(&mut layout, geometry);
+        let mut layout = without_links(&Cast::live(n, &[]), is_narrow)?;
         add_links(&mut layout);
-        add_server_labels(&mut layout);
         // A client's cut link does not split the replicas, so it is no partition.
         layout.omit_link_labels();
         Some(layout)
     }
+}
+
+/// Places a cast's servers group by group between its clients, or returns `None` if there is no room for them.
+pub(super) fn without_links(cast: &Cast, is_narrow: bool) -> Option<ClusterLayout> {
+    let geometry = match is_narrow {
+        false => WIDE,
+        true if cast.n_servers <= ROOMY_N_MAX => NARROW,
+        true => CROWDED,
+    };
+    if cast.clients.len() > 2 {
+        return None;
+    }
+
+    let places = geometry.replicas(cast.n_servers)?;
+    let mut servers = places.clone();
+    for (server, place) in cast.groups.iter().flatten().zip(places) {
+        servers[usize::from(*server)] = place;
+    }
+
+    let mut layout = ClusterLayout {
+        style: PictureStyle::Row,
+        size: geometry.size,
+        is_narrow,
+        has_rings: true,
+        servers,
+        ..ClusterLayout::default()
+    };
+    add_clients(&mut layout, geometry, &cast.clients);
+    add_server_labels(&mut layout);
+    Some(layout)
 }
 
 impl Geometry {
@@ -121,7 +137,7 @@ fn opposite((x, y): Point, (width, height): Point) -> Point {
     (width - x, height - y)
 }
 
-fn add_clients(layout: &mut ClusterLayout, geometry: Geometry) {
+fn add_clients(layout: &mut ClusterLayout, geometry: Geometry, clients: &[u8]) {
     let Geometry { size, radius, edge, bubble: (width, height), .. } = geometry;
     let at = (edge, geometry.middle());
     let port = (at.0 + 0.8 * radius, at.1 - 0.66 * radius);
@@ -133,9 +149,10 @@ fn add_clients(layout: &mut ClusterLayout, geometry: Geometry) {
 
     let anas = [at, port, bubble_centre, tail, label];
     let bens = anas.map(|point| opposite(point, size));
-    for (client, [at, port, (x, y), tail, label]) in (0..).zip([anas, bens]) {
+    for (&client, [at, port, (x, y), tail, label]) in clients.iter().zip([anas, bens]) {
         let corner = (x - width / 2.0, y - height / 2.0);
         let bubble = Bubble::new(corner, geometry.bubble, geometry.font_size, tail);
+        layout.clients.resize(client.into(), None);
         layout.clients.push(Some(ClientSlot { at, scale: radius / RING_RADIUS, bubble }));
         layout.ports.push(port);
         layout.label_spots.push((Anchor::Client(client), Some(label)));

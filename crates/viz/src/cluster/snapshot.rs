@@ -3,7 +3,7 @@
 use faultline_model::sim::scenario::Action;
 use faultline_model::units::tick::Tick;
 
-use super::actions::{UserAction, UserActionKind, fault_labels, is_link_down};
+use super::actions::{UserAction, UserActionKind, fault_labels, is_cut, is_link_down};
 use super::layout::{ClusterLayout, LinkCurve};
 use super::rift::RiftState;
 use super::view_model::{Panel, Participant, Quorums, ServerView, ValueStyle};
@@ -14,6 +14,8 @@ pub struct ClusterSnapshot {
     pub servers: Vec<ServerView>,
     /// Whether each link is partitioned, by its index in the layout.
     pub is_link_down: Vec<bool>,
+    /// The sender and the receiver of each drawn link that is cut in that direction only, unless a rift shows it.
+    pub one_way_cuts: Vec<(Participant, Participant)>,
     pub rifts: Vec<RiftState>,
     pub quorums: Quorums,
 }
@@ -29,7 +31,9 @@ impl ClusterSnapshot {
     ) -> ClusterSnapshot {
         let visible = panel.servers.iter().take(layout.servers.len());
         let mut servers: Vec<ServerView> = visible.map(|server| server.at(at).cloned().unwrap_or_default()).collect();
-        mark_stale_cards(&mut servers, panel.newest.at(at).copied().unwrap_or_default());
+        if let Some(newest) = panel.newest.at(at) {
+            mark_stale_cards(&mut servers, *newest);
+        }
         for (index, server) in (0..).zip(&mut servers) {
             server.notes.extend(fault_labels(actions, at, index));
         }
@@ -38,12 +42,26 @@ impl ClusterSnapshot {
         }
 
         let links_down = layout.links.iter().map(|link| is_link_down(actions, at, link.ends.0, link.ends.1)).collect();
-        ClusterSnapshot {
+        let mut snapshot = ClusterSnapshot {
             servers,
             is_link_down: links_down,
+            one_way_cuts: Vec::new(),
             rifts: layout.rifts.iter().map(|rift| rift.state(actions, at)).collect(),
             quorums: panel.quorums.at(at).cloned().unwrap_or_default(),
+        };
+
+        for (index, link) in layout.links.iter().enumerate() {
+            let (a, b) = link.ends;
+            if snapshot.is_link_down[index]
+                && snapshot.shows_link(layout, index)
+                && !snapshot.is_across_rift(layout, link)
+            {
+                let works = |(from, to): &(Participant, Participant)| !is_cut(actions, at, *from, *to);
+                let cut = [(a, b), (b, a)].into_iter().find(works).map(|(from, to)| (to, from));
+                snapshot.one_way_cuts.extend(cut.filter(|cut| !snapshot.one_way_cuts.contains(cut)));
+            }
         }
+        snapshot
     }
 
     /// Returns whether a rift already shows that this link is cut.
@@ -69,8 +87,8 @@ impl ClusterSnapshot {
 }
 
 fn mark_stale_cards(servers: &mut [ServerView], newest: i64) {
-    for card in servers.iter_mut().flat_map(|server| server.cards.iter_mut().flatten()) {
-        if card.style == ValueStyle::Latest && card.value < newest {
+    for card in servers.iter_mut().flat_map(|server| &mut server.cards) {
+        if card.style == ValueStyle::Latest && card.number().is_some_and(|value| value < newest) {
             card.style = ValueStyle::Stale;
         }
     }

@@ -1,21 +1,21 @@
-//! Symbols and sentences of CASPaxos.
+//! Glyphs and sentences of CASPaxos.
 
 use faultline_model::protocols::caspaxos::{Message, Note};
 
-use super::{ACK, NACK, NarratedMessage, NarratedNote, named};
+use super::{NarratedMessage, NarratedNote};
+use crate::cluster::notation::Notation;
+use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;
-use crate::narrated::Symbol;
 
 impl NarratedMessage for Message {
-    fn symbol(&self) -> Symbol {
+    fn glyph(&self, notation: Notation) -> MessageGlyph {
         match self {
-            Message::Prepare { .. } => named("Prepare"),
-            Message::Promise { .. } | Message::Accepted { .. } => ACK,
-            Message::Accept { key, register, .. } => match &register.seen {
-                Some(seen) => Symbol::Value(format!("{key}={}", seen.value)),
-                None => named("Accept"),
-            },
-            Message::Nack { .. } => NACK,
+            Message::Prepare { .. } => MessageGlyph::Request,
+            Message::Promise { .. } | Message::Accepted { .. } => MessageGlyph::Ack,
+            Message::Accept { key, register, .. } => {
+                MessageGlyph::Value(notation.card(*key, register.seen.iter().map(|seen| &seen.value)))
+            }
+            Message::Nack { .. } => MessageGlyph::Nack,
         }
     }
 

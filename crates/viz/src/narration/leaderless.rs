@@ -1,23 +1,28 @@
-//! Symbols and sentences of leaderless replication.
+//! Glyphs and sentences of leaderless replication.
 
 use faultline_model::protocols::leaderless::{Message, Note};
 use faultline_model::protocols::versions::Values;
 
-use super::{ACK, NarratedMessage, NarratedNote, REQUEST, named};
+use super::{NarratedMessage, NarratedNote, named};
+use crate::cluster::notation::Notation;
+use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;
-use crate::narrated::Symbol;
 
 impl NarratedMessage for Message {
-    fn symbol(&self) -> Symbol {
+    fn glyph(&self, notation: Notation) -> MessageGlyph {
         match self {
             Message::Store { key, versions, .. }
             | Message::Repair { key, versions }
             | Message::StoreHint { key, versions, .. }
             | Message::HandOff { key, versions, .. }
-            | Message::Sync { key, versions } => Symbol::Value(format!("{key}={}", Values(versions))),
-            Message::Stored { .. } | Message::Kept { .. } | Message::HandedOff { .. } => ACK,
-            Message::Fetch { .. } => REQUEST,
-            Message::Fetched { key, versions, .. } => Symbol::Reply(format!("{key}={}", Values(versions))),
+            | Message::Sync { key, versions } => {
+                MessageGlyph::Value(notation.card(*key, versions.iter().map(|it| &it.value)))
+            }
+            Message::Stored { .. } | Message::Kept { .. } | Message::HandedOff { .. } => MessageGlyph::Ack,
+            Message::Fetch { .. } => MessageGlyph::Request,
+            Message::Fetched { key, versions, .. } => {
+                MessageGlyph::Reply(notation.card(*key, versions.iter().map(|it| &it.value)))
+            }
             Message::Digest { .. } => named("Digest"),
         }
     }

@@ -1,19 +1,20 @@
-//! Symbols and sentences of membership and failure detection.
+//! Glyphs and sentences of membership and failure detection.
 
 use faultline_model::protocols::membership::{MembershipUpdate, Message, Note};
 
-use super::{ACK, HEARTBEAT, NarratedMessage, NarratedNote, named};
+use super::{NarratedMessage, NarratedNote, named};
+use crate::cluster::notation::Notation;
+use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;
-use crate::narrated::Symbol;
 
 impl NarratedMessage for Message {
-    fn symbol(&self) -> Symbol {
+    fn glyph(&self, _: Notation) -> MessageGlyph {
         match self {
-            Message::Ping { .. } => named("Ping"),
-            Message::Ack { .. } => ACK,
+            Message::Ping { .. } => MessageGlyph::Request,
+            Message::Ack { .. } => MessageGlyph::Ack,
             Message::PingReq { .. } => named("Try"),
             Message::Gossip(_) => named("News"),
-            Message::Heartbeat => HEARTBEAT,
+            Message::Heartbeat => MessageGlyph::Heartbeat,
         }
     }
 

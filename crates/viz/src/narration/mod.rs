@@ -1,31 +1,28 @@
-//! Symbols and sentences for the simulator's protocols, derived from the types of their messages and notes.
+//! Glyphs and sentences for the simulator's protocols, derived from the types of their messages and notes.
 //!
 //! There is a module for each protocol.
 
 mod caspaxos;
+pub mod labels;
 mod leaderless;
 mod membership;
 mod multi_leader;
 mod raft;
 mod single_leader;
 
-use faultline_model::sim::history::{Command, Outcome};
+use faultline_model::sim::history::{Command, Operation, Outcome};
 use faultline_model::sim::protocol::{Protocol, Request};
 use faultline_model::sim::trace::{Payload, Recording, Trace};
 use faultline_model::units::ids::MessageId;
 
+use crate::cluster::notation::Notation;
 use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;
-use crate::narrated::{Narrator, Symbol};
-
-const REQUEST: Symbol = Symbol::Glyph(MessageGlyph::Request);
-const ACK: Symbol = Symbol::Glyph(MessageGlyph::Ack);
-const NACK: Symbol = Symbol::Glyph(MessageGlyph::Nack);
-const HEARTBEAT: Symbol = Symbol::Glyph(MessageGlyph::Heartbeat);
+use crate::narrated::Narrator;
 
 /// A message between servers that the page can draw and describe.
 pub trait NarratedMessage {
-    fn symbol(&self) -> Symbol;
+    fn glyph(&self, notation: Notation) -> MessageGlyph;
 
     /// Says what the message does, without a full stop. `from` and `to` are its sender's and receiver's names.
     fn sentence(&self, from: &str, to: &str, names: Names) -> String;
@@ -45,16 +42,21 @@ pub trait NarratedProtocol: Protocol<Message: NarratedMessage, Note: NarratedNot
 impl<P: Protocol<Message: NarratedMessage, Note: NarratedNote> + 'static> NarratedProtocol for P {}
 
 impl<P: NarratedProtocol> Narrator for Trace<P> {
-    fn symbol(&self, message: MessageId) -> Symbol {
+    fn glyph(&self, message: MessageId, notation: Notation) -> MessageGlyph {
         match &self.payloads[message.0 as usize] {
-            Payload::Request(request) => request_symbol(request),
-            Payload::Answer(answer) => match (&self.operations[answer.op.0 as usize].command, &answer.outcome) {
-                (Command::Read, Outcome::Done(_)) => Symbol::Reply(answer.outcome.to_string()),
-                (_, Outcome::Done(_)) => ACK,
-                _ => NACK,
-            },
-            Payload::Peer(message) => message.symbol(),
-            Payload::Copy(original) => self.symbol(*original),
+            Payload::Request(request) => request_glyph(request, notation),
+            Payload::Answer(answer) => {
+                let Operation { command, key, .. } = &self.operations[answer.op.0 as usize];
+                match (command, &answer.outcome) {
+                    (Command::Read, Outcome::Done(seen)) => {
+                        MessageGlyph::Reply(notation.card(*key, seen.iter().map(|it| &it.value)))
+                    }
+                    (_, Outcome::Done(_)) => MessageGlyph::Ack,
+                    _ => MessageGlyph::Nack,
+                }
+            }
+            Payload::Peer(message) => message.glyph(notation),
+            Payload::Copy(original) => self.glyph(*original, notation),
         }
     }
 
@@ -76,18 +78,17 @@ impl<P: NarratedProtocol> Narrator for Trace<P> {
     }
 }
 
-fn named(name: &str) -> Symbol {
-    Symbol::Name(name.to_owned())
+fn named(name: &str) -> MessageGlyph {
+    MessageGlyph::Name(name.to_owned())
 }
 
-/// Returns the symbol of a client's request, whether the client sends it or a server forwards it.
-fn request_symbol(Request { action, key, .. }: &Request) -> Symbol {
+/// Returns the glyph of a client's request, whether the client sends it or a server forwards it.
+fn request_glyph(Request { action, key, .. }: &Request, notation: Notation) -> MessageGlyph {
     match action {
-        Command::Read => REQUEST,
-        Command::Write(value) => Symbol::Value(format!("{key}={value}")),
-        Command::Add(word) => Symbol::Value(format!("{key}={word}")),
-        Command::Withdraw(_) => named("withdraw"),
-        Command::Increment(_) => named("increment"),
+        Command::Write(value) => MessageGlyph::Value(notation.card(*key, [value])),
+        Command::Add(word) => MessageGlyph::Value(notation.card(*key, [word])),
+        Command::Increment(amount) => MessageGlyph::Value(notation.card(*key, [format!("+{amount}")])),
+        Command::Read | Command::Withdraw(_) => MessageGlyph::Request,
     }
 }
 

@@ -1,17 +1,18 @@
-//! Symbols and sentences of multi-leader replication.
+//! Glyphs and sentences of multi-leader replication.
 
 use faultline_model::protocols::multi_leader::{HopKind, Message, Note};
 
-use super::{ACK, NarratedMessage, NarratedNote, forward_sentence, request_symbol};
+use super::{NarratedMessage, NarratedNote, forward_sentence, request_glyph};
+use crate::cluster::notation::Notation;
+use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;
-use crate::narrated::Symbol;
 
 impl NarratedMessage for Message {
-    fn symbol(&self) -> Symbol {
+    fn glyph(&self, notation: Notation) -> MessageGlyph {
         match self {
-            Message::Forward(request) => request_symbol(request),
-            Message::Update { entry, .. } => Symbol::Value(format!("{}={}", entry.key, entry.version.value)),
-            Message::Updated { .. } => ACK,
+            Message::Forward(request) => request_glyph(request, notation),
+            Message::Update { entry, .. } => MessageGlyph::Value(notation.card(entry.key, [&entry.version.value])),
+            Message::Updated { .. } => MessageGlyph::Ack,
         }
     }
 

@@ -1,25 +1,27 @@
-//! Symbols and sentences of Raft.
+//! Glyphs and sentences of Raft.
 
-use faultline_model::protocols::raft::{AppendResult, Entry, Message, Note};
+use faultline_model::protocols::raft::{AppendResult, Message, Note};
 
-use super::{ACK, HEARTBEAT, NACK, NarratedMessage, NarratedNote, forward_sentence, named, request_symbol};
+use super::{NarratedMessage, NarratedNote, forward_sentence, request_glyph};
+use crate::cluster::notation::Notation;
+use crate::cluster::view_model::{MessageGlyph, ValueCard, ValueStyle};
 use crate::names::Names;
-use crate::narrated::Symbol;
 
 impl NarratedMessage for Message {
-    fn symbol(&self) -> Symbol {
+    fn glyph(&self, notation: Notation) -> MessageGlyph {
         match self {
-            Message::Forward(request) => request_symbol(request),
-            Message::PreVote { .. } => named("PreVote"),
-            Message::RequestVote { .. } => named("RequestVote"),
+            Message::Forward(request) => request_glyph(request, notation),
+            Message::PreVote { .. } | Message::RequestVote { .. } => MessageGlyph::Request,
             Message::PreVoteReply { is_yes: false, .. }
             | Message::RequestVoteReply { is_yes: false, .. }
-            | Message::AppendEntriesReply { reply: AppendResult::Refused, .. } => NACK,
-            Message::PreVoteReply { .. } | Message::RequestVoteReply { .. } | Message::AppendEntriesReply { .. } => ACK,
-            Message::AppendEntries { entries, .. } => match entries.first() {
-                None => HEARTBEAT,
-                Some(Entry { key, value: Some(value), .. }) => Symbol::Value(format!("{key}={value}")),
-                Some(_) => named("AppendEntries"),
+            | Message::AppendEntriesReply { reply: AppendResult::Refused, .. } => MessageGlyph::Nack,
+            Message::PreVoteReply { .. } | Message::RequestVoteReply { .. } | Message::AppendEntriesReply { .. } => {
+                MessageGlyph::Ack
+            }
+            // An entry shows its term, as it does in the logs.
+            Message::AppendEntries { entries, .. } => match entries.last() {
+                Some(entry) => MessageGlyph::Value(ValueCard::new(entry.term, ValueStyle::Uncommitted)),
+                None => MessageGlyph::Heartbeat,
             },
         }
     }

@@ -1,26 +1,26 @@
-//! Symbols and sentences of single-leader replication.
+//! Glyphs and sentences of single-leader replication.
 
 use faultline_model::protocols::single_leader::{Entry, Message, Note};
 
-use super::{ACK, NACK, NarratedMessage, NarratedNote, forward_sentence, named, request_symbol};
+use super::{NarratedMessage, NarratedNote, forward_sentence, named, request_glyph};
+use crate::cluster::notation::Notation;
+use crate::cluster::view_model::MessageGlyph;
 use crate::names::Names;
-use crate::narrated::Symbol;
 
 impl NarratedMessage for Message {
-    fn symbol(&self) -> Symbol {
+    fn glyph(&self, notation: Notation) -> MessageGlyph {
         match self {
-            Message::Forward { request, .. } => request_symbol(request),
-            Message::Append { entries, .. } => match &**entries {
-                [Entry { key, value: Some(value), .. }] => Symbol::Value(format!("{key}={value}")),
+            Message::Forward { request, .. } => request_glyph(request, notation),
+            Message::Append { entries, .. } => match entries.last() {
+                Some(Entry { key, value: Some(value), .. }) => MessageGlyph::Value(notation.card(*key, [value])),
                 _ => named("Append"),
             },
-            Message::Appended { .. } | Message::Pong { .. } | Message::Position { .. } => ACK,
-            Message::Ping { .. } => named("Ping"),
-            Message::RequestPosition { .. } => named("Your log?"),
+            Message::Appended { .. } | Message::Pong { .. } | Message::Position { .. } => MessageGlyph::Ack,
+            Message::Ping { .. } | Message::RequestPosition { .. } => MessageGlyph::Request,
             Message::Promote { .. } => named("Promote"),
             Message::NewLeader { is_new: true, .. } => named("New leader"),
             Message::NewLeader { is_new: false, .. } => named("Still leader"),
-            Message::Stale { .. } => NACK,
+            Message::Stale { .. } => MessageGlyph::Nack,
         }
     }
 

@@ -25,8 +25,8 @@ use faultline_ui::memo::MemoKey;
 use yew::prelude::*;
 
 pub use self::animated::animated;
-pub use self::clock::{PlaySegment, Rewind};
 use self::clock::PlaybackClock;
+pub use self::clock::{PlaySegment, Rewind};
 use self::timeline::Clip;
 pub use self::timeline::Timeline;
 use super::playback::trace_index::TraceIndex;

@@ -1,20 +1,12 @@
-//! An index over a trace for playback: playhead stops, log lines and the messages visible at each time.
-//!
-//! So that a frame costs the same however long the run is, every visible message has one of a limited number of
-//! *slots*, and the messages of a slot never overlap in time. Most lost messages are lost when sent, so they stay
-//! visible for longer than they exist: they travel to the midpoint of their link and are shown as lost there.
+//! An index over a trace for playback: playhead stops, log lines and steps.
 
-use std::ops::Range;
 use std::rc::Rc;
 
 use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals};
 use faultline_model::sim::scenario::Step;
-use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, MessageRecord, Recording};
+use faultline_model::sim::trace::{Event, EventKind, MessageRecord, Recording};
 use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
-
-/// Maximum number of messages visible at once. More would be unreadable.
-pub const SLOTS_MAX: usize = 150;
 
 /// A trace with the indexes that playback needs. Built once per run, not per frame.
 pub struct TraceIndex {
@@ -22,13 +14,10 @@ pub struct TraceIndex {
     /// Indices of the events that are steps.
     steps: Vec<u32>,
     leaderships: Vec<LeadershipInterval>,
-    /// Running maximum of the time until which each message is visible.
-    visible_until: Vec<Tick>,
     /// The distinct times of the events that are shown.
     stops: Vec<Tick>,
     /// Indices of the events that have a line in the log.
     lines: Vec<u32>,
-    slots: Vec<Vec<MessageId>>,
     /// Whether routine messages such as pings are shown.
     shows_routine: bool,
     /// Adjacency matrix: one bit for each pair of endpoints that exchange a message.
@@ -55,8 +44,12 @@ impl TraceIndex {
         !self.shows_routine && sent().any(|message| self.recording.is_routine(message))
     }
 
+    pub fn shows_routine(&self) -> bool {
+        self.shows_routine
+    }
+
     /// Returns whether a message is shown.
-    pub fn shows(&self, message: MessageId) -> bool {
+    fn shows(&self, message: MessageId) -> bool {
         self.shows_routine || !self.recording.is_routine(message)
     }
 
@@ -82,8 +75,6 @@ impl TraceIndex {
 
         Rc::new(TraceIndex {
             end: recording.end().max(stops.last().copied().unwrap_or_default()),
-            visible_until: visible_until(recording.messages()),
-            slots: assign_slots(recording.messages(), is_shown),
             adjacency: adjacency(recording.messages()),
             leaderships: leadership_intervals(&*recording),
             recording,
@@ -101,12 +92,6 @@ impl TraceIndex {
             EventKind::Step(step) => Some((event.at, self.recording.steps().get(usize::from(step))?)),
             _ => None,
         })
-    }
-
-    /// Returns a range of message indices that includes all those visible between two times.
-    pub fn messages_near(&self, from: Tick, to: Tick) -> Range<usize> {
-        let first = self.visible_until.partition_point(|until| *until < from);
-        first..self.recording.messages().partition_point(|record| record.sent <= to).max(first)
     }
 
     /// Returns the leadership intervals; empty for leaderless protocols.
@@ -177,47 +162,6 @@ impl TraceIndex {
     pub fn has_message_between(&self, a: Endpoint, b: Endpoint) -> bool {
         self.adjacency[a.index()] >> b.index() & 1 == 1
     }
-
-    /// Returns the largest number of messages visible at once.
-    pub fn n_slots(&self) -> usize {
-        self.slots.len()
-    }
-
-    /// Returns the message visible in a slot at `at`.
-    pub fn message_in_slot(&self, slot: usize, at: Tick) -> Option<MessageId> {
-        let messages = &self.slots[slot];
-        let n_sent = messages.partition_point(|message| self.recording.message_record(*message).sent <= at);
-        let message = messages[n_sent.checked_sub(1)?];
-        (at < disappears_at(self.recording.message_record(message))).then_some(message)
-    }
-}
-
-/// Returns the time from which a lost message is drawn as lost.
-pub fn lost_from(record: &MessageRecord) -> Option<Tick> {
-    match (record.status, record.ended) {
-        (DeliveryStatus::InFlight | DeliveryStatus::Delivered, _) | (_, None) => None,
-        (_, Some(ended)) if ended == record.sent => Some(Tick(record.sent.0.midpoint(record.due.0))),
-        (_, ended) => ended,
-    }
-}
-
-/// Returns when a message stops being visible.
-fn disappears_at(record: &MessageRecord) -> Tick {
-    let linger = Tick(((record.due.0 - record.sent.0) / 3).max(1));
-    match lost_from(record) {
-        Some(from) => from + linger,
-        None => record.ended.unwrap_or(Tick(u64::MAX)),
-    }
-}
-
-/// Returns the time by which each message and all those before it have disappeared.
-fn visible_until(records: &[MessageRecord]) -> Vec<Tick> {
-    let mut latest = Tick::ZERO;
-    let running_max = records.iter().map(|record| {
-        latest = latest.max(disappears_at(record));
-        latest
-    });
-    running_max.collect()
 }
 
 fn adjacency(records: &[MessageRecord]) -> [u64; Endpoint::COUNT] {
@@ -227,23 +171,6 @@ fn adjacency(records: &[MessageRecord]) -> [u64; Endpoint::COUNT] {
         adjacency[record.to.index()] |= 1 << record.from.index();
     }
     adjacency
-}
-
-/// Assigns each message the first free slot. A message that finds none is not drawn.
-fn assign_slots(records: &[MessageRecord], is_shown: impl Fn(MessageId) -> bool) -> Vec<Vec<MessageId>> {
-    let mut slots: Vec<Vec<MessageId>> = Vec::new();
-    let mut free_from: Vec<Tick> = Vec::new();
-    for (id, record) in (0..).zip(records).filter(|(id, _)| is_shown(MessageId(*id))) {
-        let until = disappears_at(record);
-        if let Some(slot) = free_from.iter().position(|free| *free <= record.sent) {
-            slots[slot].push(MessageId(id));
-            free_from[slot] = until;
-        } else if slots.len() < SLOTS_MAX {
-            slots.push(vec![MessageId(id)]);
-            free_from.push(until);
-        }
-    }
-    slots
 }
 
 #[cfg(test)]
@@ -274,41 +201,10 @@ mod tests {
     }
 
     #[test]
-    fn every_visible_message_has_a_slot() {
-        let index = small_run().index();
-        for half_ms in 0..30 {
-            let at = Tick(half_ms * 500);
-            let seen: Vec<MessageId> =
-                (0..index.n_slots()).filter_map(|slot| index.message_in_slot(slot, at)).collect();
-            for (id, record) in (0..).zip(index.recording().messages()) {
-                let is_seen = record.sent <= at && at < disappears_at(record);
-                assert_eq!(seen.contains(&MessageId(id)), is_seen, "m{id} at {at:?}");
-            }
-        }
-    }
-
-    #[test]
-    fn a_message_lost_when_sent_is_drawn_up_to_the_midpoint() {
-        let index = small_run().index();
-        assert_eq!(lost_from(index.recording().message_record(MessageId(2))), Some(ms(4)));
-        assert_eq!(lost_from(index.recording().message_record(MessageId(4))), Some(ms(8)), "lost where it arrives");
-        assert_eq!(lost_from(index.recording().message_record(MessageId(3))), None);
-    }
-
-    #[test]
     fn in_flight_excludes_delivered_and_lost_messages() {
         let index = small_run().index();
         assert_eq!(index.in_flight(ms(3)), [MessageId(1)], "a partitioned link drops messages when they are sent");
         assert_eq!(index.in_flight(ms(8)), [MessageId(3), MessageId(5)], "one held, one in flight");
         assert_eq!(index.in_flight(ms(12)), [MessageId(5)]);
-    }
-
-    #[test]
-    fn slots_are_capped() {
-        let many = (0..SLOTS_MAX as u64 + 50).fold(TestTrace::new(2, 1, ""), |run, _| {
-            run.message("r0 > r1", "Gossip", (0, 9), DeliveryStatus::Delivered, Some(9))
-        });
-        let index = many.index();
-        assert_eq!((index.n_slots(), index.in_flight(ms(5)).len()), (SLOTS_MAX, SLOTS_MAX + 50));
     }
 }

@@ -1,367 +1,364 @@
-//! The space-time diagram of a run.
-//!
-//! All arrows of one message type share a path. Hover targets exist only while there are few enough to tell apart. A
-//! click seeks to that time.
+//! The space-time diagram of a run (Lamport 1978): a lane for each client and server, time from left to right, and
+//! messages as arrows between the lanes.
 
-pub mod layout;
+mod player;
+mod window;
 
-use std::rc::Rc;
-
-use faultline_model::sim::scenario::ms;
-use faultline_model::units::ids::Endpoint;
-use faultline_ui::memo::{Deferred, Identity, Memo, MemoKey};
-use web_sys::{Element, HtmlElement};
+use faultline_model::sim::scenario::{Action, ms};
+use faultline_model::units::tick::Tick;
+use faultline_platform::format::pluralise;
 use yew::prelude::*;
 
-use super::captions::event_caption;
-use super::cluster::draw::shorten;
-use super::fault_menu::ClusterControls;
-use super::fault_state::FaultKind;
-use super::message_style::{MessageStyle, style_of};
-use super::names::Names;
-use super::playback::Playhead;
-use super::playback::trace_index::TraceIndex;
-use super::shapes::format_tenths;
-use super::space_time::layout::{Arrow, ArrowEnd, Bar, FOOT, FaultBand, GUTTER, HEAD, SpaceTimeLayout, Window};
-use super::strings;
+pub use self::player::with_playhead;
+pub use self::window::Window;
+use crate::chart::axis;
+use crate::cluster::actions::{UserAction, UserActionKind, is_link_down};
+use crate::cluster::draw::{name_among, text_width};
+use crate::cluster::view_model::{Expression, MessageGlyph, MessageHop, Panel, Participant, Speech, TimeSeries};
+use crate::shapes::{Point, arrowhead, coord, rect, text, view_box};
+use crate::strings::format_time_rounded;
 
-/// Maximum number of messages with hover targets.
-const HITS_MAX: usize = 120;
-/// Maximum number of messages with labels.
-const LABELS_MAX: usize = 14;
-/// Width of a character, in tenths.
-const CHAR_WIDTH: i32 = 64;
-/// Height of a label.
-const LINE_HEIGHT: i32 = 12;
+/// The width of the lanes' names, in SVG units.
+const LEFT: f64 = 52.0;
+const RIGHT_MARGIN: f64 = 8.0;
+/// The room above the lanes for a partition's name, and below them for the times.
+const HEAD: f64 = 16.0;
+const FOOT: f64 = 24.0;
+const FONT_SIZE: f64 = 13.0;
 
-/// Size of an arrowhead, in tenths.
-const HEAD_LENGTH: i32 = 80;
-const HEAD_HALF_WIDTH: i32 = 32;
+/// The most arrows that are labelled.
+const LABELS_MAX: usize = 24;
+/// With more arrows than this, they are thin.
+const DENSE_FROM: usize = 120;
+/// A cross around the current point of a path.
+const CROSS: &str = "m-5-5l10 10m0-10-10 10";
 
-/// Renders the diagram, `width` units wide, with its zoom buttons.
-pub fn space_time(
-    index: &Rc<TraceIndex>,
-    styles: &'static [MessageStyle],
-    playhead: &Playhead,
-    controls: &ClusterControls,
-    width: i32,
-) -> Html {
-    let window = if controls.is_whole() { Window::whole(index) } else { Window::near(index, playhead.at) };
-    let memo_key = MemoKey::new((Identity::of(index), window.from, window.to, width));
-    let layout = playhead.cached(memo_key.clone(), || SpaceTimeLayout::new(index, window, width));
-
-    let onclick = seek_handler(layout.clone(), playhead.clone());
-    let playhead_layer = playhead_overlay(&layout, playhead);
-    let deferred = Deferred { selector: ".space-time-box", is_playing: playhead.is_playing };
-    let view = {
-        let index = index.clone();
-        Callback::from(move |()| render(&index, styles, &layout))
-    };
-
-    html! {
-        <div class="space-time-box" role="group" tabindex="0" aria-label={strings::SPACE_TIME}
-            onkeydown={playhead.on_key()}>
-            { zoom(index, controls) }
-            <div class="stack" {onclick}>
-                <Memo {memo_key} {view} {deferred} />
-                { playhead_layer }
-            </div>
-        </div>
-    }
+/// One system's diagram.
+pub struct SpaceTime<'a> {
+    pub panel: &'a Panel,
+    pub actions: &'a [UserAction],
+    pub n_servers: u8,
+    pub n_clients: u8,
+    pub window: Window,
+    /// The time up to which the run is known.
+    pub until: Tick,
+    pub width: f64,
 }
 
-/// Returns the handler that moves the playhead to the time under a click.
-fn seek_handler(layout: Rc<SpaceTimeLayout>, playhead: Playhead) -> Callback<MouseEvent> {
-    Callback::from(move |event: MouseEvent| {
-        let target = event.target_dyn_into::<Element>();
-        let Some(svg) = target.and_then(|target| target.closest(".space-time").ok()?) else { return };
-
-        let area = svg.get_bounding_client_rect();
-        let share = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-        playhead.seek(layout.time_at(share));
-    })
+/// Returns the width of a diagram in a narrow or in a wide panel.
+pub fn diagram_width(is_narrow: bool) -> f64 {
+    if is_narrow { 340.0 } else { 620.0 }
 }
 
-/// Renders the playhead and a veil over the future. It moves by CSS transform, so the browser does not repaint.
-fn playhead_overlay(layout: &Rc<SpaceTimeLayout>, playhead: &Playhead) -> Html {
-    let line = NodeRef::default();
-    {
-        let line = line.clone();
-        let layout = layout.clone();
-        playhead.on_frame(move |at, _| {
-            if let Some(line) = line.cast::<HtmlElement>() {
-                // In hundredths of a percent of the diagram's width.
-                let share = i64::from(layout.x(at)) * 1_000 / i64::from(layout.width.max(1));
-                let moved = format!("translateX({}.{:02}%)", share / 100, share % 100);
-                // Fails only for read-only styles.
-                let _ = line.style().set_property("transform", &moved);
-            }
-        });
-    }
-    html! { <div class="veil" aria-hidden="true"><div ref={line} class="now"></div></div> }
+/// Returns the x coordinate of a time. A time outside the window lies outside the plot.
+fn x_of(at: Tick, window: Window, width: f64) -> f64 {
+    let share = (at.0 as f64 - window.from.0 as f64) / (window.to - window.from).0.max(1) as f64;
+    LEFT + share * (width - LEFT - RIGHT_MARGIN)
 }
 
-/// Renders the choice between a window and the whole run, hidden if they are the same.
-fn zoom(index: &TraceIndex, controls: &ClusterControls) -> Html {
-    let is_short = Window::near(index, index.end()) == Window::whole(index);
-    let choice = |name: &'static str, is_whole: bool| {
-        let onclick = {
-            let controls = controls.clone();
-            Callback::from(move |_| controls.set_whole(is_whole))
-        };
-        let is_pressed = (controls.is_whole() == is_whole).to_string();
-        html! { <button key={name} type="button" {onclick} aria-pressed={is_pressed}>{ name }</button> }
-    };
-    html! {
-        <div class="tools" hidden={is_short}>
-            { choice(strings::NEAR, false) }
-            { choice(strings::WHOLE, true) }
-        </div>
-    }
-}
+impl SpaceTime<'_> {
+    pub fn view(&self) -> Html {
+        let hops: Vec<&MessageHop> =
+            self.panel.hops.between(self.window.from, self.end()).map(|(_, hop)| hop).collect();
+        let height = self.bottom() + FOOT;
+        let plot = [LEFT, 0.0, self.width - LEFT, height].map(coord);
 
-fn render(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
-    let SpaceTimeLayout { width, height, .. } = *layout;
-    let plot_width = width - GUTTER;
-    let description = strings::space_time(index, layout);
-    let is_sparse = layout.arrows.len() <= HITS_MAX;
-    // The nested SVG clips whatever lies outside the window.
-    html! {
-        <svg class={if is_sparse { "space-time" } else { "space-time dense" }} role="img" aria-label={description}
-            viewBox={format!("0 0 {width} {height}")}>
-            { lane_lines(layout, Names::of(index.recording())) }
-            <svg x={GUTTER.to_string()} width={plot_width.to_string()} height={height.to_string()}
-                viewBox={format!("{GUTTER} 0 {plot_width} {height}")}>
-                { for fault_bands(layout) }
-                { arrows(index, styles, layout) }
-                { for layout.bars.iter().map(|bar| operation(bar, index)) }
-                { notes(index, layout) }
-                if is_sparse {
-                    <g class="hits">{ for layout.arrows.iter().map(|arrow| hit(arrow, index)) }</g>
-                } else {
-                    <g></g>
-                }
+        let mut words = Words::default();
+        (0..self.n_clients).for_each(|client| self.add_remarks(client, &mut words));
+        if hops.len() <= LABELS_MAX {
+            hops.iter().for_each(|hop| self.add_label(hop, &mut words));
+        }
+
+        html! {
+            <svg class={classes!("people-picture", "space-time", (hops.len() > DENSE_FROM).then_some("dense"))}
+                role="img" aria-label={self.description(&hops)} viewBox={view_box((self.width, height))}>
+                <g>{ for self.partitions() }</g>
+                <g>{ for self.lanes().map(|participant| self.lane(participant)) }</g>
+                // The nested picture clips whatever lies outside the window.
+                <svg x={plot[0].clone()} width={plot[2].clone()} height={plot[3].clone()} viewBox={plot.join(" ")}>
+                    <g>{ for (0..self.n_servers).flat_map(|server| self.outages(server)) }</g>
+                    <path class="waiting" d={self.waits()} />
+                    <path class="trail write" d={self.arrows(hops.iter().filter(|hop| hop.glyph.is_write()))} />
+                    <path class="trail" d={self.arrows(hops.iter().filter(|hop| !hop.glyph.is_write()))} />
+                    <g>{ for words.views }</g>
+                </svg>
+                { self.axis() }
             </svg>
-            { axis(layout) }
-        </svg>
-    }
-}
-
-fn lane_lines(layout: &SpaceTimeLayout, names: Names) -> Html {
-    let lines: String = layout.lanes.iter().map(|(_, y)| format!("M{GUTTER} {y}H{}", layout.width)).collect();
-    let name = |(endpoint, y): &(Endpoint, i32)| {
-        let name = names.name(*endpoint);
-        let x = (GUTTER - 4).to_string();
-        let y = (y + 4).to_string();
-        html! { <text key={endpoint.index()} class="lane" {x} {y}>{ name }</text> }
-    };
-    html! { <g class="lanes"><path d={lines} />{ for layout.lanes.iter().map(name) }</g> }
-}
-
-fn axis(layout: &SpaceTimeLayout) -> Html {
-    let y = layout.height - FOOT;
-    let lines: String = layout.ticks.iter().map(|(_, x)| format!("M{} {y}v5", format_tenths(*x))).collect();
-    let label = |(at, (tick, x)): (usize, &(faultline_model::units::tick::Tick, i32))| {
-        let unit = if at + 1 == layout.ticks.len() { " ms" } else { "" };
-        let x = format_tenths(*x);
-        let y = (y + 18).to_string();
-        let text = format!("{}{unit}", ms(*tick));
-        html! { <text key={at} class="tick" {x} {y}>{ text }</text> }
-    };
-    html! {
-        <g class="axis" aria-hidden="true">
-            <path d={format!("M{GUTTER} {y}H{}{lines}", layout.width)} />
-            { for layout.ticks.iter().enumerate().map(label) }
-        </g>
-    }
-}
-
-/// Renders the fault bands, those across all lanes below those of one lane.
-fn fault_bands(layout: &SpaceTimeLayout) -> impl Iterator<Item = Html> {
-    let is_wide = |band: &FaultBand| matches!(band.fault, FaultKind::Partition | FaultKind::Held);
-    let (wide, narrow): (Vec<&FaultBand>, Vec<&FaultBand>) = layout.faults.iter().partition(|it| is_wide(it));
-    wide.into_iter().chain(narrow).enumerate().map(|(at, band)| fault_band(at, band, layout))
-}
-
-/// Renders a fault. A crash shades one lane, and a partition all of them.
-fn fault_band(at: usize, band: &FaultBand, layout: &SpaceTimeLayout) -> Html {
-    let x = format_tenths(band.x);
-    let width = format_tenths(band.width);
-    let half = layout.lane_height / 2;
-    let lane_extent = |replica: u8| (layout.lane(Endpoint::Replica(replica)) - half + 1, 2 * half - 2);
-    let (class, name, (y, height)) = match band.fault {
-        FaultKind::Down(replica) => ("down", strings::DOWN, lane_extent(replica)),
-        FaultKind::Slow(replica) => ("slow", strings::SLOW, lane_extent(replica)),
-        FaultKind::Partition => ("cut", strings::CUT, (0, layout.height - FOOT)),
-        FaultKind::Held => ("held", strings::HELD, (0, HEAD)),
-    };
-    let text_y = if matches!(band.fault, FaultKind::Partition | FaultKind::Held) { 12 } else { y + 11 };
-    let text_fits = band.width > name.len() as i32 * CHAR_WIDTH + 60;
-    html! {
-        <g key={at} class={classes!("trouble", class)}>
-            <rect x={x.clone()} y={y.to_string()} {width} height={height.to_string()} />
-            <text x={format_tenths(band.x + 40)} y={text_y.to_string()}>{ if text_fits { name } else { "" } }</text>
-        </g>
-    }
-}
-
-/// Renders the arrows, with one path for the lines and one for the heads of each message type.
-fn arrows(index: &Rc<TraceIndex>, styles: &[MessageStyle], layout: &SpaceTimeLayout) -> Html {
-    let mut groups: Vec<ArrowGroup> = Vec::new();
-    let mut crosses = String::new();
-    let mut waits = String::new();
-    for arrow in &layout.arrows {
-        let group = group_for(&mut groups, style_of(index, styles, arrow.message));
-        group.lines.push_str(&line(arrow));
-        if let Some(until) = arrow.waits_until {
-            waits.push_str(&wait(arrow, until));
-        }
-        match arrow.end {
-            ArrowEnd::Arrived => group.heads.push_str(&head(arrow)),
-            ArrowEnd::Lost => crosses.push_str(&cross(arrow)),
-            ArrowEnd::Open => {}
         }
     }
 
-    html! {
-        <g class="arrows">
-            { for groups.into_iter().map(arrow_group) }
-            <path key="waits" class="waits" d={waits} />
-            <path key="crosses" class="crosses" d={crosses} />
-            <g key="labels" class="labels">{ for labels(index, layout) }</g>
-        </g>
-    }
-}
-
-/// The paths of the arrows of one message type.
-struct ArrowGroup {
-    style: MessageStyle,
-    lines: String,
-    heads: String,
-}
-
-/// Returns the group with this style, which is added if there is none yet.
-fn group_for(groups: &mut Vec<ArrowGroup>, style: MessageStyle) -> &mut ArrowGroup {
-    let index = groups.iter().position(|group| group.style == style).unwrap_or(groups.len());
-    if index == groups.len() {
-        groups.push(ArrowGroup { style, lines: String::new(), heads: String::new() });
-    }
-    &mut groups[index]
-}
-
-fn arrow_group(ArrowGroup { style, lines, heads }: ArrowGroup) -> Html {
-    html! {
-        <g key={style.label} class={classes!("glyph", style.shape.class(), style.is_reply.then_some("hollow"))}>
-            <path class="way" d={lines} />
-            <path class="head" d={heads} />
-        </g>
-    }
-}
-
-/// Returns a pause sign at the end of a held message's arrow, and a line from there to its release.
-fn wait(arrow: &Arrow, until: i32) -> String {
-    let x = format_tenths(arrow.to.0);
-    let y = arrow.to.1;
-    format!("M{x} {y}H{}M{x} {}v10m4-10v10", format_tenths(until), y - 5)
-}
-
-fn cross(arrow: &Arrow) -> String {
-    format!("M{} {}l8 8m0-8l-8 8", format_tenths(arrow.to.0 - 40), arrow.to.1 - 4)
-}
-
-fn line(arrow: &Arrow) -> String {
-    let (x0, y0) = arrow.from;
-    let (x1, y1) = arrow.to;
-    format!("M{} {y0}L{} {y1}", format_tenths(x0), format_tenths(x1))
-}
-
-/// Returns the arrowhead, aligned with the arrow.
-fn head(arrow: &Arrow) -> String {
-    // Both coordinates are in tenths here. A held message arrives along its receiver's lane.
-    let x = arrow.waits_until.unwrap_or(arrow.to.0);
-    let y = arrow.to.1 * 10;
-    let direction = if arrow.waits_until.is_some() { (10, 0) } else { (x - arrow.from.0, y - arrow.from.1 * 10) };
-
-    let (back_x, back_y) = with_length(direction, HEAD_LENGTH);
-    let (wing_x, wing_y) = with_length(direction, HEAD_HALF_WIDTH);
-    let point = |x: i32, y: i32| format!("{} {}", format_tenths(x), format_tenths(y));
-    let one_wing = point(x - back_x - wing_y, y - back_y + wing_x);
-    let other_wing = point(x - back_x + wing_y, y - back_y - wing_x);
-    format!("M{}L{one_wing}L{other_wing}z", point(x, y))
-}
-
-/// Scales a vector to a length.
-fn with_length((dx, dy): (i32, i32), length: i32) -> (i32, i32) {
-    let squared = i64::from(dx) * i64::from(dx) + i64::from(dy) * i64::from(dy);
-    let own_length = i32::try_from(squared.isqrt()).unwrap_or(i32::MAX).max(1);
-    let scaled = |part: i32| (i64::from(part) * i64::from(length) / i64::from(own_length)) as i32;
-    (scaled(dx), scaled(dy))
-}
-
-/// Renders the label of each arrow that has room for one. The others name their message on hover.
-fn labels(index: &TraceIndex, layout: &SpaceTimeLayout) -> Vec<Html> {
-    if layout.arrows.len() > LABELS_MAX {
-        return Vec::new();
+    fn description(&self, hops: &[&MessageHop]) -> String {
+        let [from, to] = [self.window.from, self.end()].map(format_time_rounded);
+        let n_lost = hops.iter().filter(|hop| hop.lost.is_some_and(|lost| lost <= self.end())).count();
+        let messages = pluralise(hops.len(), "message");
+        format!("From {from} to {to}: {messages}, {n_lost} of them lost. The log describes the results in words.")
     }
 
-    let mut taken: Vec<_> = layout.bars.iter().map(|bar| (bar.x..bar.x + bar.label_width, bar.lane)).collect();
-    let mut labels = Vec::new();
-    for arrow in &layout.arrows {
-        let text = Names::of(index.recording()).replace_ids(&index.recording().label(arrow.message));
+    /// Returns the last time that is drawn.
+    fn end(&self) -> Tick {
+        self.window.to.min(self.until)
+    }
 
-        // Place the label before the midpoint, so that the labels of crossing arrows do not overlap.
-        let x = arrow.from.0 + (arrow.to.0 - arrow.from.0) * 2 / 5 + 50;
-        let y = arrow.from.1 + (arrow.to.1 - arrow.from.1) * 2 / 5;
-        let end = x + text.chars().count() as i32 * CHAR_WIDTH;
-        if taken.iter().any(|(span, other_y)| span.start < end && x < span.end && (y - other_y).abs() < LINE_HEIGHT) {
-            continue;
+    fn x(&self, at: Tick) -> f64 {
+        x_of(at, self.window, self.width)
+    }
+
+    /// Returns the first client, the servers, and then the other clients.
+    fn lanes(&self) -> impl Iterator<Item = Participant> + use<> {
+        let mut clients = (0..self.n_clients).map(Participant::Client);
+        clients.next().into_iter().chain((0..self.n_servers).map(Participant::Server)).chain(clients)
+    }
+
+    fn lane_height(&self) -> f64 {
+        if self.n_servers + self.n_clients <= 12 { 34.0 } else { 22.0 }
+    }
+
+    fn bottom(&self) -> f64 {
+        HEAD + self.lane_height() * f64::from(self.n_servers + self.n_clients)
+    }
+
+    fn y(&self, participant: Participant) -> Option<f64> {
+        let index = self.lanes().position(|lane| lane == participant)?;
+        Some(HEAD + self.lane_height() * (index as f64 + 0.5))
+    }
+
+    fn lane(&self, participant: Participant) -> Html {
+        let y = self.y(participant).unwrap_or_default();
+        html! {
+            <g>
+                { text("start", (0.0, y + 5.0), 15.0, name_among(self.panel.server_names, participant)) }
+                <path class="cable" d={format!("M{} {}H{}", coord(LEFT), coord(y), coord(self.width))} />
+            </g>
         }
-
-        taken.push((x..end, y));
-        labels.push(html! { <text key={arrow.message.0} x={format_tenths(x)} y={(y + 3).to_string()}>{ text }</text> });
     }
-    labels
-}
 
-fn hit(arrow: &Arrow, index: &TraceIndex) -> Html {
-    let record = index.recording().message_record(arrow.message);
-    let title = format!(
-        "{} ms: {} ({})",
-        ms(record.sent),
-        strings::message_summary(index, arrow.message),
-        strings::delivery_status(record, Names::of(index.recording()))
-    );
-    html! { <path key={arrow.message.0} class="hit" d={line(arrow)}><title>{ title }</title></path> }
-}
+    /// Renders round times, about one per 90 units.
+    fn axis(&self) -> Html {
+        let times = axis::ticks(self.window.from.0 as i64, self.window.to.0 as i64, (self.width / 90.0) as u32);
+        let places = times.into_iter().map(|us| (Tick(us as u64), self.x(Tick(us as u64))));
+        let labels = places.filter(|(_, x)| (LEFT..self.width - 16.0).contains(x));
+        let y = self.bottom() + FOOT - 5.0;
+        html! {
+            <g>
+                { text("start soft", (0.0, y), FONT_SIZE, "ms") }
+                <g>{ for labels.map(|(at, x)| text("soft", (x, y), FONT_SIZE, ms(at))) }</g>
+            </g>
+        }
+    }
 
-fn operation(bar: &Bar, index: &TraceIndex) -> Html {
-    let Some(operation) = index.recording().operations().get(bar.op.0 as usize) else { return Html::default() };
-    let request = operation.command.describe(operation.key);
-    let (class, sign) = if operation.outcome.is_answer() { ("bar", "") } else { ("bar failed", "✗ ") };
-    let text = format!("{sign}{request} → {}", strings::answer(index.recording(), operation));
-    let n_max = usize::try_from((bar.label_width - 60) / CHAR_WIDTH).unwrap_or_default();
-    let label_text = if n_max < 3 { String::new() } else { shorten(&text, n_max) };
-    html! {
-        <g key={bar.op.0} {class}>
-            <title>{ format!("{} ms: {text}", ms(operation.invoked)) }</title>
-            <rect x={format_tenths(bar.x)} y={(bar.lane - 8).to_string()} width={format_tenths(bar.width)} height="16" rx="4" />
-            <text x={format_tenths(bar.x + 50)} y={(bar.lane + 4).to_string()}>{ label_text }</text>
-        </g>
+    /// Shades the times in which any link is cut.
+    fn partitions(&self) -> impl Iterator<Item = Html> {
+        let is_link_change =
+            |it: &&UserAction| matches!(it.kind, UserActionKind::Step(Action::Partition(_) | Action::Heal(_)));
+        let changes = self.actions.iter().filter(is_link_change).map(|action| action.at);
+        let has_cut = |at| self.lanes().any(|a| self.lanes().any(|b| a < b && is_link_down(self.actions, at, a, b)));
+
+        // Only the window's times are looked at, because each takes a search through all links.
+        let times = changes.filter(|at| (self.window.from..=self.end()).contains(at));
+        let is_cut: TimeSeries<bool> =
+            [self.window.from].into_iter().chain(times).map(|at| (at, has_cut(at))).collect();
+        let spans = intervals(&is_cut, [self.window.from, self.end()]);
+        spans.into_iter().map(|span| self.band("partition", span, [0.0, self.bottom()]))
+    }
+
+    fn outages(&self, server: u8) -> Vec<Html> {
+        let Some(views) = self.panel.servers.get(usize::from(server)) else { return Vec::new() };
+        let y = self.y(Participant::Server(server)).unwrap_or_default();
+        let spans = intervals(&views.map(|view| view.is_down), [self.window.from, self.end()]);
+        spans.into_iter().map(|span| self.band("down", span, [y - 8.0, 16.0])).collect()
+    }
+
+    /// Renders a fault's interval, with its name if that fits.
+    fn band(&self, name: &'static str, [start, end]: [Tick; 2], [top, height]: [f64; 2]) -> Html {
+        let left = self.x(start);
+        let width = (self.x(end) - left).max(6.0);
+        let label = if width > text_width(name, FONT_SIZE) + 14.0 { name } else { "" };
+        html! {
+            <g class={classes!("outage", format!("of-{name}"))}>
+                { rect("", (left, top), (width, height)) }
+                { text("start", (left + 5.0, top + 12.5), FONT_SIZE, label) }
+            </g>
+        }
+    }
+
+    /// Returns the path along the clients' lanes on which they wait for a response.
+    fn waits(&self) -> String {
+        let waits = self.panel.requests.until(self.end()).iter().filter(|it| it.is_pending(self.window.from));
+        let paths = waits.filter_map(|request| {
+            let end = request.returned.unwrap_or(self.end()).min(self.end());
+            let y = self.y(Participant::Client(request.client))?;
+            Some(format!("M{} {}H{}", coord(self.x(request.invoked)), coord(y), coord(self.x(end))))
+        });
+        paths.collect()
+    }
+
+    fn arrows<'h>(&self, hops: impl Iterator<Item = &'h &'h MessageHop>) -> String {
+        hops.filter_map(|hop| self.arrow(hop)).collect()
+    }
+
+    /// Returns the path of a message, as far as it has travelled. A held one takes until its release.
+    fn arrow(&self, hop: &MessageHop) -> Option<String> {
+        let [start, end] = self.ends(hop)?;
+        let tip = if hop.lost.is_some_and(|lost| lost <= self.until) {
+            CROSS.to_owned()
+        } else {
+            arrowhead(end.0 - start.0, end.1 - start.1)
+        };
+        Some(format!("M{} {}L{} {}{tip}", coord(start.0), coord(start.1), coord(end.0), coord(end.1)))
+    }
+
+    fn ends(&self, hop: &MessageHop) -> Option<[Point; 2]> {
+        let start_y = self.y(hop.from)?;
+        let rise = self.y(hop.to)? - start_y;
+
+        // A message that has not arrived stops just before its receiver's lane, where it cannot seem to have reached
+        // a third participant.
+        let short_of_lane = rise - (self.lane_height() / 2.0).copysign(rise);
+        let risen = match (hop.end() <= self.until, hop.lost, hop.held_until) {
+            (true, None, _) => rise,
+            (true, Some(_), _) => short_of_lane,
+            (false, _, Some(_)) => short_of_lane * hop.progress(self.until),
+            (false, _, None) => rise * hop.progress(self.until),
+        };
+        Some([(self.x(hop.sent), start_y), (self.x(hop.end().min(self.until)), start_y + risen)])
+    }
+
+    /// Labels an arrow before its middle, where it is clear of those that cross it.
+    fn add_label(&self, hop: &MessageHop, words: &mut Words) {
+        let label = match &hop.glyph {
+            MessageGlyph::Value(card) | MessageGlyph::Reply(card) => card.text.clone(),
+            MessageGlyph::Name(name) => name.clone(),
+            MessageGlyph::Request => "?".to_owned(),
+            MessageGlyph::Ack => "ok".to_owned(),
+            MessageGlyph::Nack => "no".to_owned(),
+            MessageGlyph::Heartbeat => return,
+        };
+        if let Some([start, end]) = self.ends(hop).filter(|_| hop.end() <= self.until || hop.held_until.is_some()) {
+            let place = (start.0 + (end.0 - start.0) * 0.4 + 5.0, start.1 + (end.1 - start.1) * 0.4 + 4.0);
+            words.add("start soft", place, if hop.held_until.is_some() { label + " (held)" } else { label });
+        }
+    }
+
+    /// Adds what a client says. Its results come first, in case there is no room for all.
+    fn add_remarks(&self, client: u8, words: &mut Words) {
+        let Some(said) = self.panel.speech.get(usize::from(client)) else { return };
+
+        // The first client's lane is at the top, and the other clients' lanes are at the bottom.
+        let y = self.y(Participant::Client(client)).unwrap_or_default() + if client == 0 { -8.0 } else { 18.0 };
+        let mut remarks = new_words(said, [self.window.from, self.end()]);
+        remarks.sort_by_cached_key(|(_, speech)| speech.expression == Expression::Calm);
+
+        for (at, speech) in remarks {
+            let class = match speech.expression {
+                Expression::Calm => "start soft",
+                Expression::Bad => "start wrong",
+                Expression::Good | Expression::Failed => "start",
+            };
+            let remark = speech_in_words(speech);
+            let width = text_width(&remark, FONT_SIZE);
+            words.add(class, ((self.x(at) - width / 2.0).min(self.width - width - 4.0).max(LEFT), y), remark);
+        }
     }
 }
 
-fn notes(index: &TraceIndex, layout: &SpaceTimeLayout) -> Html {
-    let diamonds: String =
-        layout.notes.iter().map(|(_, (x, y))| format!("M{} {}l4 4l-4 4l-4-4z", format_tenths(*x), y - 4)).collect();
-    let hoverable = if layout.notes.len() <= HITS_MAX { &layout.notes[..] } else { &[] };
-    let hits = hoverable.iter().filter_map(|&(line, at)| note_hit(index, line, at));
-    html! { <g class="notes"><path d={diamonds} />{ for hits }</g> }
+/// Texts that do not cover each other.
+#[derive(Default)]
+struct Words {
+    /// The start of each text's baseline, and its width.
+    taken: Vec<(Point, f64)>,
+    views: Vec<Html>,
 }
 
-fn note_hit(index: &TraceIndex, line: usize, (x, y): (i32, i32)) -> Option<Html> {
-    let event = index.line(line)?;
-    let title = format!("{} ms: {}", ms(event.at), event_caption(index.recording(), event));
-    let cx = format_tenths(x);
-    let cy = y.to_string();
-    Some(html! { <circle key={line} class="hit" {cx} {cy} r="6"><title>{ title }</title></circle> })
+impl Words {
+    /// Adds a text, unless its place is taken.
+    fn add(&mut self, class: &'static str, (x, y): Point, words: String) {
+        let width = text_width(&words, FONT_SIZE) + 6.0;
+        let covers = |((other_x, other_y), other_width): &(Point, f64)| {
+            (y - other_y).abs() < FONT_SIZE && x < other_x + other_width && *other_x < x + width
+        };
+        if !self.taken.iter().any(covers) {
+            self.taken.push(((x, y), width));
+            self.views.push(text(class, (x, y), FONT_SIZE, words));
+        }
+    }
+}
+
+fn speech_in_words(speech: &Speech) -> String {
+    speech.cards.iter().fold(speech.text.to_owned(), |words, card| format!("{words} {}", card.text))
+}
+
+/// Returns the bubbles between two times in which a client's words change, and not only their look.
+fn new_words(said: &TimeSeries<Speech>, [from, until]: [Tick; 2]) -> Vec<(Tick, &Speech)> {
+    let is_new = |(at, speech): &(Tick, &Speech)| {
+        let before = at.0.checked_sub(1).and_then(|before| said.at(Tick(before)));
+        !speech.text.is_empty() && before.map(speech_in_words) != Some(speech_in_words(speech))
+    };
+    said.times().zip(said.values()).filter(|(at, _)| (from..=until).contains(at)).filter(is_new).collect()
+}
+
+/// Returns the intervals between two times in which something holds.
+fn intervals(holds: &TimeSeries<bool>, [from, until]: [Tick; 2]) -> Vec<[Tick; 2]> {
+    let mut spans = Vec::new();
+    let mut since = None;
+    for at in std::iter::once(from).chain(holds.times().filter(|at| from < *at && *at <= until)) {
+        if holds.at(at) == Some(&true) {
+            since = since.or(Some(at));
+        } else {
+            spans.extend(since.take().map(|since| [since, at]));
+        }
+    }
+    spans.extend(since.map(|since| [since, until]));
+    spans
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::finite::{faults, finite_panel};
+    use crate::cluster::responses::Responses;
+    use crate::cluster::view_model::ValueStyle;
+    use crate::test_trace::{ms, small_run};
+
+    #[test]
+    fn intervals_are_cut_to_the_window() {
+        let changes = [(0, false), (10, true), (30, false), (50, true), (90, false)];
+        let is_down: TimeSeries<bool> = changes.into_iter().map(|(at, is_down)| (Tick(at), is_down)).collect();
+        assert_eq!(intervals(&is_down, [Tick(20), Tick(60)]), [[Tick(20), Tick(30)], [Tick(50), Tick(60)]]);
+        assert_eq!(intervals(&is_down, [Tick(40), Tick(50)]), [[Tick(50); 2]], "a crash in a paused run");
+    }
+
+    #[test]
+    fn words_that_are_said_again_get_no_second_label() {
+        let bubbles = [(0, "Write", Expression::Calm), (10, "Write", Expression::Bad), (12, "Saved", Expression::Good)];
+        let said = bubbles.map(|(at, text, mood)| (Tick(at), Speech::with_value(text, 7, ValueStyle::Latest, mood)));
+        let said = TimeSeries::from_iter(said);
+        let times: Vec<Tick> = new_words(&said, [Tick(0), Tick(20)]).into_iter().map(|(at, _)| at).collect();
+        assert_eq!(times, [Tick(0), Tick(12)]);
+    }
+
+    #[test]
+    fn arrows_end_as_their_messages_did() {
+        let index = small_run().index();
+        let panel = finite_panel(&index, &[], &Responses::new(index.recording().operations()));
+        let diagram = SpaceTime {
+            panel: &panel,
+            actions: &faults(&index),
+            n_servers: 3,
+            n_clients: 2,
+            window: Window::whole(&index),
+            until: index.end(),
+            width: 700.0,
+        };
+
+        let end = |hop: &MessageHop| diagram.ends(hop).expect("two lanes")[1];
+        let fates = panel.hops.iter().map(|hop| match diagram.arrow(hop).expect("two lanes") {
+            arrow if arrow.ends_with(CROSS) => "lost",
+            _ if Some(end(hop).1) == diagram.y(hop.to) => "arrived",
+            _ => "open",
+        });
+        assert_eq!(fates.collect::<Vec<_>>(), ["arrived", "arrived", "lost", "arrived", "lost", "open", "arrived"]);
+        assert_eq!(end(&panel.hops[3]).0, diagram.x(ms(9)), "it was held");
+        assert_eq!(end(&panel.hops[2]).0, diagram.x(ms(4)), "lost at the midpoint");
+        assert_eq!(diagram.partitions().count(), 1);
+    }
 }

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{Participant, TimeSeries, participant_name};
+use faultline_lab_kit::sim::ReplicaState;
 use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::message_styles::{CONSENSUS, LEADERLESS};
 use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::why::Explained;
 use faultline_model::analysis::checks::{Property, Violation};
@@ -47,8 +47,7 @@ fn draw(config: &CapConfig, is_narrow: bool, has_triangle: bool) -> FiniteRun {
 
     let has_meter = meters.iter().any(Option::is_some);
     let needs = PictureNeeds { n_systems: run.sides.len(), is_narrow, has_triangle, has_meter };
-    let mut finite =
-        FiniteRun::with_picture(systems(config, &run, &facts), is_narrow, &|cast| cluster_layout(cast, needs));
+    let mut finite = FiniteRun::with_picture(systems(&run, &facts), is_narrow, &|cast| cluster_layout(cast, needs));
 
     for (index, (system, meter)) in run.sides.iter().zip(meters).enumerate() {
         let measures = if finite.layouts[index].is_in_pixels() {
@@ -191,20 +190,14 @@ fn stale_or_lost(operation: &Operation, response: Response, at: Tick, facts: &Ru
 }
 
 /// Returns the displayed systems.
-fn systems(config: &CapConfig, run: &CapRun, facts: &[Rc<RunFacts>]) -> Vec<System> {
-    run.sides.iter().zip(facts).map(|(side, facts)| system(config, side).with_facts(facts.clone())).collect()
-}
-
-fn system(config: &CapConfig, run: &SideRun) -> System {
-    let own_run = run.clone();
-    let config = config.clone();
-    // This lab does not teach hinted handoff, and hints would look like further values.
-    let stored_at = Rc::new(move |at| {
-        let mut replicas = own_run.stored_at(&config, at);
-        replicas.iter_mut().for_each(|(values, _)| values.retain(|value| !value.is_hint));
-        replicas
-    });
-
-    let styles = if matches!(run.side, Side::Cp | Side::Strong) { CONSENSUS } else { LEADERLESS };
-    System::new(strings::side(run.side), run.stats.experiment.clone(), styles, stored_at)
+fn systems(run: &CapRun, facts: &[Rc<RunFacts>]) -> Vec<System> {
+    let system = |(run, facts): (&SideRun, &Rc<RunFacts>)| {
+        // This lab does not teach hinted handoff, and hints would look like further values.
+        let served =
+            |(values, is_up): &ReplicaState| (values.iter().filter(|it| !it.is_hint).cloned().collect(), *is_up);
+        let mut experiment = run.stats.experiment.clone();
+        experiment.holdings = experiment.holdings.iter().map(|series| series.map(served)).collect();
+        System::new(strings::side(run.side), experiment).with_facts(facts.clone())
+    };
+    run.sides.iter().zip(facts).map(system).collect()
 }

@@ -1,15 +1,14 @@
 //! Live mode of the CAP lab: its strings. [`super::register`] and [`super::bank`] simulate its two workloads.
 
+use std::rc::Rc;
+
 use faultline_lab_kit::live::{
-    ClientResult, Counter, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus, combined_fingerprint,
-    trace_fingerprint,
+    ClientResult, Counter, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus,
 };
-use faultline_model::protocols::caspaxos::CasPaxos;
-use faultline_model::protocols::leaderless::Leaderless;
-use faultline_model::sim::trace::Trace;
+use faultline_lab_kit::sim::combined_fingerprint;
+use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::clients::Summarise;
-use faultline_viz::cluster::view_model::AnyTrace;
 
 use super::{bank, register};
 use crate::settings::{CapConfig, LIVE_NODES, Side, Workload};
@@ -56,14 +55,8 @@ impl LiveRun for CapConfig {
         }
     }
 
-    fn hash_traces(traces: &[AnyTrace]) -> String {
-        combined_fingerprint(traces.iter().map(|trace| {
-            if trace.is::<Trace<CasPaxos>>() {
-                trace_fingerprint::<CasPaxos>(&**trace)
-            } else {
-                trace_fingerprint::<Leaderless>(&**trace)
-            }
-        }))
+    fn hash_traces(traces: &[Rc<dyn Recording>]) -> String {
+        combined_fingerprint(traces.iter().map(|trace| trace.fingerprint()))
     }
 }
 

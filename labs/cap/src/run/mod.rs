@@ -15,14 +15,14 @@ use std::ops::Range;
 
 use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::conflicts::CausalProtocol;
-use faultline_lab_kit::sim::{fingerprint, stored_at};
+use faultline_lab_kit::sim::fingerprint;
 use faultline_model::analysis::checks::{Finding, Property};
 use faultline_model::analysis::counterexample::SearchSpec;
 use faultline_model::analysis::fault_state::FaultState;
 use faultline_model::protocols::leaderless::Conflicts;
 use faultline_model::sim::history::{Command, Operation};
 use faultline_model::sim::latency::Latency;
-use faultline_model::sim::protocol::{Protocol, StoredValue};
+use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::scenario::Action;
 use faultline_model::sim::trace::{DeliveryStatus, EventKind};
 use faultline_model::units::tick::Tick;
@@ -185,14 +185,6 @@ impl SideRun {
             is_available: finding(Property::Available) == Finding::Holds,
             was_cut: self.n_dropped() > 0,
             was_partitioned: !self.partitions().is_empty(),
-        }
-    }
-
-    /// Returns each replica's stored values at `at`, and whether it is up.
-    pub fn stored_at(&self, config: &CapConfig, at: Tick) -> Vec<(Vec<StoredValue>, bool)> {
-        match self.side {
-            Side::Cp | Side::Strong => stored_at(&config.consensus(), &config.setup(), at),
-            side => stored_at(&config.leaderless(side), &config.setup(), at),
         }
     }
 }

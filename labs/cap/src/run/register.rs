@@ -6,18 +6,20 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{
-    ClientResult, CompletedOp, Essential, Expression, LiveViewModel, MessageGlyph, MessageHop, OpStatus, Panel,
-    Participant, Speech, TimeSeries, ValueStyle, client_history, essential_hops, participant_name, single_value_server,
+    ClientResult, CompletedOp, Expression, LiveViewModel, MessageGlyph, MessageHop, Notation, OpStatus, Panel,
+    Participant, Speech, TimeSeries, ValueStyle, client_history, message_hops, participant_name, single_value_server,
     with_clients,
 };
 use faultline_model::analysis::explain::{Elections, Explainable, RunFacts};
 use faultline_model::sim::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
+use faultline_model::sim::trace::Recording;
 use faultline_model::sim::world::Setup;
 use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
-use faultline_viz::cluster::view_model::AnyTrace;
 use faultline_viz::names::Names;
+use faultline_viz::narrated::Narrated;
+use faultline_viz::narration::NarratedProtocol;
 use faultline_viz::wording::{Narrate, Wording};
 
 use super::verdict::{Reply, Response, Responses};
@@ -37,7 +39,7 @@ struct SystemRun {
     panel: Panel,
     ops: Vec<(CompletedOp, ClientResult)>,
     facts: Rc<RunFacts>,
-    trace: AnyTrace,
+    trace: Rc<dyn Recording>,
 }
 
 /// Simulates the displayed systems up to `until`.
@@ -108,7 +110,7 @@ fn explain(mark: &Mark, systems: &[(Side, Rc<RunFacts>)], narrate: Option<Narrat
 }
 
 /// Plays the live workload on one system up to `until`. `index` is the system's place among those on screen.
-fn run_system<P: Explainable<Message: Essential>>(
+fn run_system<P: Explainable + NarratedProtocol>(
     config: &CapConfig,
     index: usize,
     side: Side,
@@ -131,14 +133,15 @@ fn run_system<P: Explainable<Message: Essential>>(
     let facts = Rc::new(facts.with_discards::<P>(&run.replicas).with_own_copies());
 
     let refusal = Speech { term: Some(&UNAVAILABLE), ..Speech::from_text("Refused", Expression::Bad) };
-    let history = client_history(&facts, index, n_clients, |client| client, refusal);
+    let history = client_history(&facts, index, n_clients, |client| client, &refusal);
     let ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
 
+    let trace: Rc<dyn Recording> = Rc::new(Narrated::new(trace));
     let panel = Panel {
         title: strings::heading(side),
         lab_data: Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect(), config.measures()),
         server_names: SERVER_NAMES,
-        hops: essential_hops(&trace).into_iter().filter(|hop| is_shown(hop, side)).collect(),
+        hops: message_hops(&*trace, Notation::counting_from(0)).filter(|hop| is_shown(hop, side)).collect(),
         servers,
         newest: history.newest,
         requests: history.requests,
@@ -169,7 +172,7 @@ pub fn round_length(config: &CapConfig) -> Tick {
 fn is_shown(hop: &MessageHop, side: Side) -> bool {
     // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
     let is_between_servers = matches!((hop.from, hop.to), (Participant::Server(_), Participant::Server(_)));
-    let carries_value = matches!(hop.glyph, MessageGlyph::Value(_) | MessageGlyph::Siblings(_));
+    let carries_value = matches!(hop.glyph, MessageGlyph::Value(_));
     !is_between_servers || side == Side::Cp || carries_value
 }
 

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::live_facts;
-use faultline_lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts, timeouts};
+use faultline_lab_kit::settings::setting::Config;
+use faultline_lab_kit::why::{Case, Explained, Remedy, conflicts, timeouts};
 use faultline_model::analysis::explain::{AnomalyKind, Fact, Needs, RunFacts, Shortfall};
 use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;

@@ -111,7 +111,7 @@ fn proof_steps(is_ap: bool) -> [Html; 3] {
 
     let answer = if is_ap {
         let stale = Speech::with_value("Got", 1, ValueStyle::Anomalous, Expression::Bad);
-        Speech { second_line: SecondLine::ShouldBe(2), ..stale }
+        Speech { second_line: SecondLine::ShouldBe(2.to_string()), ..stale }
     } else {
         Speech::from_text("Refused", Expression::Bad)
     };
@@ -119,10 +119,15 @@ fn proof_steps(is_ap: bool) -> [Html; 3] {
         if is_ap { "Yours answers 1 both times, and loses C." } else { "Yours refuses both times, and loses A." };
 
     [
-        proof_step(1, [silent, waiting], "Ana writes nothing.", "S3 holds 1 and hears nothing. The right answer is 1."),
+        proof_step(
+            1,
+            [silent, waiting.clone()],
+            "Ana writes nothing.",
+            "S3 holds 1 and hears nothing. The right answer is 1.",
+        ),
         proof_step(
             2,
-            [saved, waiting],
+            [saved.clone(), waiting],
             "Ana saves 2, then Ben asks.",
             "S3 holds 1 and hears nothing. The right answer is 2.",
         ),
@@ -175,7 +180,7 @@ fn pair_layout() -> ClusterLayout {
 }
 
 fn server_holding(value: i64) -> ServerView {
-    ServerView { cards: vec![Some(ValueCard { value, style: ValueStyle::Latest })], ..ServerView::default() }
+    ServerView { cards: vec![ValueCard::new(value, ValueStyle::Latest)], ..ServerView::default() }
 }
 
 fn classes(is_ap: bool) -> Chapter {

@@ -1,6 +1,7 @@
 //! The live run (`live=`): Ana and Ben keep sending requests to all three designs.
 
-use faultline_lab_kit::live::{UserActionKind, combined_fingerprint, user_actions};
+use faultline_lab_kit::live::{UserActionKind, user_actions};
+use faultline_lab_kit::sim::combined_fingerprint;
 use faultline_lab_kit::sim::live_params::config_at;
 use faultline_model::sim::closed_loop::{Phase, ReplicaSnapshot, play};
 use faultline_model::sim::protocol::Protocol;

@@ -58,7 +58,7 @@ mod tests {
     fn n_lost<P: NarratedProtocol>(protocol: P, config: &FamiliesConfig, find: fn(&P, &Run<P>) -> Vec<OpId>) -> usize {
         let finished = run(&protocol, &config.setup());
         let n_found = find(&protocol, &finished).len();
-        let experiment = Experiment::from_run(&protocol, finished, 3);
+        let experiment = Experiment::simulate(&protocol, &config.setup(), 3);
         assert_eq!(experiment.verdict(Property::NoAckedWriteLost).map(|it| it.violations.len()), Some(n_found));
         n_found
     }

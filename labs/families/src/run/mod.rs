@@ -9,19 +9,12 @@ pub mod live;
 mod lost_writes;
 pub mod score;
 
-use std::rc::Rc;
-
 use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::conflicts::CausalProtocol;
-use faultline_lab_kit::sim::message_styles::{LEADERLESS, MULTI_LEADER, SINGLE_LEADER};
 use faultline_lab_kit::sim::system::System;
-use faultline_lab_kit::sim::{fingerprint, stored_at};
+use faultline_lab_kit::sim::{Experiment, fingerprint};
 use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::versions::Conflicts;
-use faultline_model::sim::protocol::StoredValue;
-use faultline_model::sim::world::run;
-use faultline_model::units::tick::Tick;
-use faultline_viz::message_style::MessageStyle;
 
 use self::live::play_design;
 use super::settings::{FamiliesConfig, SITES};
@@ -98,12 +91,9 @@ impl FamiliesRun {
     }
 
     /// Returns the systems to visualise, one per strategy.
-    pub fn systems(&self, config: &FamiliesConfig) -> Vec<System> {
-        let system = |(family, stats): (Family, &ClientStats)| {
-            let config = config.clone();
-            let values_at = Rc::new(move |at| stored_values(&config, family, at));
-            System::new(strings::family(family), stats.experiment.clone(), message_styles(family), values_at)
-        };
+    pub fn systems(&self) -> Vec<System> {
+        let system =
+            |(family, stats): (Family, &ClientStats)| System::new(strings::family(family), stats.experiment.clone());
         FAMILIES.into_iter().zip(&self.sides).map(system).collect()
     }
 }
@@ -134,26 +124,11 @@ fn simulate<P: CausalProtocol + 'static>(
     config: &FamiliesConfig,
     merges: bool,
 ) -> ClientStats {
-    let finished = match config.scenario.live.until {
-        Some(until) => play_design(config, until, protocol, &mut |_| {}),
-        None => run(&protocol(config), &config.setup()),
+    let experiment = match config.scenario.live.until {
+        Some(until) => {
+            Experiment::record(&protocol(config), SITES, |watch| play_design(config, until, protocol, watch))
+        }
+        None => Experiment::simulate(&protocol(config), &config.setup(), SITES),
     };
-    ClientStats::from_run(&protocol(config), finished, SITES, merges)
-}
-
-/// Returns each replica's stored values at time `at`, and whether it is up.
-fn stored_values(config: &FamiliesConfig, family: Family, at: Tick) -> Vec<(Vec<StoredValue>, bool)> {
-    match family {
-        Family::SingleLeader => stored_at(&config.single_leader(), &config.setup(), at),
-        Family::MultiLeader => stored_at(&config.multi_leader(), &config.setup(), at),
-        Family::Leaderless => stored_at(&config.leaderless(), &config.setup(), at),
-    }
-}
-
-fn message_styles(family: Family) -> &'static [MessageStyle] {
-    match family {
-        Family::SingleLeader => SINGLE_LEADER,
-        Family::MultiLeader => MULTI_LEADER,
-        Family::Leaderless => LEADERLESS,
-    }
+    ClientStats::of::<P>(experiment.with_merging(merges))
 }

@@ -65,7 +65,7 @@ impl FamiliesTabProps {
             return None;
         }
         let FamiliesTabProps { config, session, layout, playhead, selection, shows_routine } = self.clone();
-        let systems = LAST_SYSTEMS.with(|cache| cache.get_or_compute(&config.run_key(), |it| self.run().systems(it)));
+        let systems = LAST_SYSTEMS.with(|cache| cache.get_or_compute(&config.run_key(), |_| self.run().systems()));
         Some(SimPage { session, run: PageRun::Finite(systems), playhead, layout, selection, shows_routine })
     }
 

@@ -27,7 +27,8 @@ impl Actions {
     /// Returns the session as the controls see it. In a live run, they show and change the settings at the playhead.
     pub fn session_at_playhead(&self) -> Session<FamiliesConfig> {
         let Actions { session, playhead } = self;
-        let config = if playhead.is_open_ended() { config_at(&session.config, playhead.at) } else { session.config.clone() };
+        let config =
+            if playhead.is_open_ended() { config_at(&session.config, playhead.at) } else { session.config.clone() };
         session.at_playhead(config, Some(playhead.clone()))
     }
 

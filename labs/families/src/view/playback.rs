@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_viz::playback::Place;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::cues::use_has_moved;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::units::tick::Tick;
+use faultline_viz::playback::Place;
 use faultline_viz::playback::{Playhead, Rewind, Timeline, use_timeline};
 use yew::prelude::*;
 

@@ -108,7 +108,7 @@ fn still_picture(host: &PictureHost<MembershipConfig>) -> Option<Html> {
     }
 
     let at = config.scenario.at?;
-    let (record, _) = ClusterRecord::from_scenario(config);
+    let record = ClusterRecord::from_scenario(config);
     let actions = user_actions(config);
     let label = config.strings().label.to_owned();
     Some(beliefs_picture(Focus::new(&record, &actions, at), Style::new(host.is_narrow), &Inputs::default(), label))

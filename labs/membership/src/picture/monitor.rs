@@ -22,8 +22,6 @@ use crate::run::observations::{WatchVerdict, name};
 const SUSPECTED: Term = Term { text: "suspected", id: "failure-detector", tone: labels::Tone::Highlight };
 const DECLARED_DEAD: Term = Term { text: "declared dead", id: "time-out", tone: labels::Tone::Failure };
 const FALSE_POSITIVE: Term = Term { text: "false positive", id: "false-positive", tone: labels::Tone::Anomaly };
-/// How long after it was sent a heartbeat may still be on its way.
-const HEARTBEAT_AGE_MAX: Tick = Tick::SECOND;
 /// Where the rows begin, below the headings.
 const TOP: i32 = 48;
 
@@ -99,7 +97,8 @@ pub fn monitor_picture(
     let button_size = 32;
     let halfway = |row| along(geometry.wire(row), 50);
     let links = (0..MONITOR).map(|row| inputs.link(faults, [row, MONITOR], halfway(row), button_size));
-    let heartbeats = panel.hops_near(at, HEARTBEAT_AGE_MAX).filter_map(|(_, hop)| heartbeat(geometry, hop, at));
+    let recent = panel.hops.between(Tick(at.0.saturating_sub(geometry.interval.0)), at);
+    let heartbeats = recent.filter_map(|(_, hop)| heartbeat(geometry, hop, at));
     let labels = memo((geometry, verdicts.clone(), has_terms), |(geometry, verdicts, has_terms)| {
         let rows = (0..).zip(verdicts).map(|(row, verdict)| verdict_labels(*geometry, row, *verdict, *has_terms));
         html! { <g>{ for rows }</g> }
@@ -214,11 +213,11 @@ fn server_box(geometry: Geometry, faults: Faults, server: u8, inputs: &Inputs) -
 fn heartbeat(geometry: Geometry, hop: &MessageHop, at: Tick) -> Option<Html> {
     let Participant::Server(row) = hop.from else { return None };
     let lost = hop.lost.filter(|lost| *lost <= at);
-    let is_visible = hop.sent <= at && lost.map_or(at < hop.due, |lost| at < lost + geometry.interval);
+    let is_visible = hop.sent <= at && lost.map_or(at < hop.end(), |lost| at < lost + geometry.interval);
     if !is_visible {
         return None;
     }
-    let elapsed = (lost.unwrap_or(at) - hop.sent).0 * 100 / (hop.due - hop.sent).0.max(1);
+    let elapsed = (lost.unwrap_or(at) - hop.sent).0 * 100 / (hop.held_until.unwrap_or(hop.due) - hop.sent).0.max(1);
     let [x, y] = along(geometry.wire(row), elapsed.min(100) as i32);
     Some(match lost {
         Some(_) => html! { <g>{ cross("", [x, y], 5, Tone::Bad) }{ text("red", [x, y + 23], SMALL, "lost") }</g> },

@@ -4,8 +4,6 @@ use std::rc::Rc;
 
 use faultline_lab_kit::live::{LiveViewModel, Panel};
 use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::message_styles::MEMBERSHIP;
-use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserAction;
@@ -22,15 +20,12 @@ use crate::settings::MembershipConfig;
 /// Runs a finite scenario.
 pub fn finite_run(config: &MembershipConfig, _: bool) -> FiniteRun {
     let MembershipRun { experiment, record, .. } = MembershipRun::compute(config);
-    let protocol = config.protocol();
-    let setup = config.setup();
-    let stored_values = Rc::new(move |at| stored_at(&protocol, &setup, at));
-    let system = System::new(crate::LAB.title, experiment, MEMBERSHIP, stored_values);
+    let system = System::new(crate::LAB.title, experiment);
     let panel = Panel { lab_data: LabData::new(record.clone()), ..Panel::default() };
     let model = LiveViewModel::new(vec![panel], Vec::new(), Vec::new());
     let captioned = record.clone();
     let caption = Rc::new(move |it: &Instant| caption(Focus::new(&captioned, &it.run.actions, it.at)));
-    let run = FiniteRun::with_own_renderer(system, model, caption);
+    let run = FiniteRun::with_own_renderer(vec![system], model, caption);
     FiniteRun { timeline: Rc::new(SubjectTimeline::new(&record, &run.run.actions)), ..run }
 }
 

@@ -4,22 +4,24 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{
-    ClientResult, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph, OpStatus, Panel,
-    Participant, ServerView, TimeSeries, message_hops, trace_fingerprint,
+    ClientResult, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph, Notation, OpStatus,
+    Panel, Participant, ServerView, TimeSeries, message_hops,
 };
-use faultline_model::protocols::membership::{Membership, MembershipViews, Message, State};
-use faultline_model::sim::closed_loop::{Phase, ReplicaSnapshot, Round, play};
+use faultline_model::protocols::membership::{Membership, MembershipViews, State};
+use faultline_model::sim::closed_loop::{Phase, Round, play};
 use faultline_model::sim::scenario::{AT_MAX, Step};
 use faultline_model::sim::trace::Trace;
 use faultline_model::sim::world::{EVENTS_MAX, Setup};
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::milliseconds;
 use faultline_viz::cluster::clients::Summarise;
-use faultline_viz::cluster::view_model::{AnyTrace, LabData};
+use faultline_viz::cluster::draw::LINGER;
+use faultline_viz::cluster::view_model::LabData;
+use faultline_viz::narrated::Narrated;
 
 use super::monitor::{self, MONITOR, Monitor};
 use super::observations::{self, WatchVerdict, downtime_bands, last_transition, name};
-use super::record::ClusterRecord;
+use super::record::{Beliefs, ClusterRecord};
 use crate::settings::{DetectorKind, MembershipConfig, Watcher};
 
 const ONE_MONITOR: LiveStrings = LiveStrings {
@@ -43,10 +45,15 @@ impl LiveRun for MembershipConfig {
         let has_monitor = config.watcher == Watcher::Monitor;
         let (record, trace) = play_phases(phases, until, has_monitor);
 
-        let mut hops = message_hops(&trace, glyph);
-        hops.retain(|hop| !has_monitor || hop.to == Participant::Server(MONITOR));
+        let trace = Rc::new(trace);
+        let recording = Rc::new(Narrated::new(trace.clone()));
+
+        let probes =
+            message_hops(&*recording, Notation::default()).filter(|hop| !matches!(hop.glyph, MessageGlyph::Name(_)));
+        let hops = probes.filter(|hop| !has_monitor || hop.to == Participant::Server(MONITOR)).collect();
         let servers = (0..trace.n_replicas).map(|server| server_views(steps, server)).collect();
-        let mut panel = Panel { hops, servers, time_scale: ONE_MONITOR.time_scale, ..Panel::default() };
+        let mut panel =
+            Panel { hops, servers, linger: Some(Tick(LINGER.0 * ONE_MONITOR.time_scale)), ..Panel::default() };
 
         let marks = if let Some(record) = record {
             let marks = observations::marks(&record.views, config.detector, &trace.messages, steps);
@@ -60,12 +67,8 @@ impl LiveRun for MembershipConfig {
             marks
         };
 
-        let view_model = LiveViewModel::new(vec![panel], marks, vec![Rc::new(trace)]);
+        let view_model = LiveViewModel::new(vec![panel], marks, vec![recording]);
         LiveViewModel { bands: downtime_bands(steps), ..view_model }
-    }
-
-    fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<Membership>(&*traces[0])
     }
 
     fn liveness(model: &LiveViewModel, at: Tick) -> Option<Liveness> {
@@ -137,12 +140,9 @@ fn play_phases(
     });
     let phases: Vec<Phase<Membership>> = phases.collect();
 
-    let simulation = |watch: &mut dyn FnMut(&ReplicaSnapshot<Membership>)| play(&setup, &phases, until, watch);
-    if has_monitor {
-        return (None, simulation(&mut |_| {}).trace);
-    }
-    let (record, run) = ClusterRecord::from_simulation(phases[0].protocol, &simulation);
-    (Some(record), run.trace)
+    let mut beliefs = (!has_monitor).then(|| Beliefs::new(phases[0].protocol));
+    let run = play(&setup, &phases, until, &mut |snapshot| beliefs.iter_mut().for_each(|it| it.observe(snapshot)));
+    (beliefs.map(|beliefs| beliefs.finish(&run.trace)), run.trace)
 }
 
 /// Returns the cluster that the simulator runs, in which a monitor is one more server.
@@ -151,15 +151,6 @@ fn simulated(config: &MembershipConfig, has_monitor: bool) -> MembershipConfig {
         MembershipConfig { servers: MONITOR + 1, detector: DetectorKind::Timeout, ..config.clone() }
     } else {
         config.clone()
-    }
-}
-
-fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
-    match message {
-        Message::Heartbeat => Some((MessageGlyph::Heartbeat, false)),
-        Message::Ack { .. } => Some((MessageGlyph::Ack, false)),
-        Message::Ping { .. } => Some((MessageGlyph::Request, false)),
-        _ => None,
     }
 }
 

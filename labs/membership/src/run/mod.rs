@@ -12,10 +12,13 @@ pub mod record;
 use std::rc::Rc;
 
 use faultline_lab_kit::sim::Experiment;
+use faultline_model::protocols::membership::Membership;
 use faultline_model::protocols::membership::Message;
 use faultline_model::sim::trace::Payload;
+use faultline_model::sim::world::run_watched;
 use faultline_model::units::tick::Tick;
 
+use self::record::Beliefs;
 use self::record::ClusterRecord;
 use super::settings::MembershipConfig;
 
@@ -33,12 +36,19 @@ impl MembershipRun {
     /// Simulates the cluster.
     pub fn compute(config: &MembershipConfig) -> MembershipRun {
         let protocol = config.protocol();
-        let (record, finished) = ClusterRecord::from_scenario(config);
-        let payloads = &finished.trace.payloads;
+        let mut beliefs = Beliefs::new(protocol);
+        let experiment = Experiment::record(&protocol, config.servers, |watch| {
+            run_watched(&protocol, &config.setup(), &mut |snapshot| {
+                watch(snapshot);
+                beliefs.observe(snapshot);
+            })
+        });
+        let record = beliefs.finish(experiment.trace());
+
+        let payloads = &experiment.trace::<Membership>().payloads;
         let is_probe = |it: &&Payload<Message>| matches!(it, Payload::Peer(Message::Ping { .. } | Message::Heartbeat));
         let n_probes = payloads.iter().filter(is_probe).count() as u64;
         let n_sent = payloads.len() as u64;
-        let experiment = Experiment::from_run(&protocol, finished, config.servers);
         MembershipRun { experiment, record: Rc::new(record), n_probes, n_sent }
     }
 

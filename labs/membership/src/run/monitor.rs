@@ -2,12 +2,13 @@
 //!
 //! The monitor is the fourth server of an ordinary run with fixed-timeout heartbeats. Only its own view is shown.
 
-use faultline_lab_kit::live::{TimeSeries, lost_at};
+use faultline_lab_kit::live::TimeSeries;
 use faultline_model::protocols::membership::{MembershipViews, State, StateChange};
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::sim::trace::{DeliveryStatus, MessageRecord};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
+use faultline_viz::cluster::hops::lost_at;
 
 use super::observations::{Mark, Transition, WatchVerdict, cause, detection, false_positive, last_transition, name};
 use crate::settings::MembershipConfig;

@@ -7,7 +7,7 @@ use faultline_lab_kit::live::TimeSeries;
 use faultline_model::protocols::membership::{Belief, Detector, Membership, MembershipViews, Message, Note, State};
 use faultline_model::sim::closed_loop::ReplicaSnapshot;
 use faultline_model::sim::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};
-use faultline_model::sim::world::{Run, run_watched};
+use faultline_model::sim::world::run_watched;
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 
@@ -100,36 +100,46 @@ pub struct ClusterRecord {
     pub end: Tick,
 }
 
-/// Runs a simulation that reports each replica's state to its argument.
-type Simulation<'a> = &'a dyn Fn(&mut dyn FnMut(&ReplicaSnapshot<Membership>)) -> Run<Membership>;
+/// Records what each server believes about the others during a run.
+pub struct Beliefs {
+    protocol: Membership,
+    series: Vec<TimeSeries<Belief>>,
+}
 
-impl ClusterRecord {
-    /// Runs a finite scenario.
-    pub fn from_scenario(config: &MembershipConfig) -> (ClusterRecord, Run<Membership>) {
-        let protocol = config.protocol();
-        ClusterRecord::from_simulation(protocol, &|watch| run_watched(&protocol, &config.setup(), watch))
+impl Beliefs {
+    pub fn new(protocol: Membership) -> Beliefs {
+        Beliefs { protocol, series: vec![TimeSeries::default(); usize::from(protocol.n).pow(2)] }
     }
 
-    pub fn from_simulation(protocol: Membership, simulation: Simulation) -> (ClusterRecord, Run<Membership>) {
-        let n = usize::from(protocol.n);
-        let mut beliefs: Vec<TimeSeries<Belief>> = (0..n * n).map(|_| TimeSeries::default()).collect();
-        let run = simulation(&mut |snapshot| {
-            let row = &mut beliefs[usize::from(snapshot.replica) * n..];
-            for (about, series) in (0..protocol.n).zip(row) {
-                series.push(snapshot.at, protocol.belief(snapshot.state, about));
-            }
-        });
+    pub fn observe(&mut self, snapshot: &ReplicaSnapshot<Membership>) {
+        let row = &mut self.series[usize::from(snapshot.replica) * usize::from(self.protocol.n)..];
+        for (about, series) in (0..self.protocol.n).zip(row) {
+            series.push(snapshot.at, self.protocol.belief(snapshot.state, about));
+        }
+    }
+
+    pub fn finish(self, trace: &Trace<Membership>) -> ClusterRecord {
         let mut record = ClusterRecord {
-            protocol,
-            views: Rc::new(MembershipViews::from_trace(&run.trace)),
-            beliefs,
+            protocol: self.protocol,
+            views: Rc::new(MembershipViews::from_trace(trace)),
+            beliefs: self.series,
             probes: Vec::new(),
             rumours: Vec::new(),
             heartbeats: Vec::new(),
-            end: run.trace.end,
+            end: trace.end,
         };
-        record.read_messages(&run.trace);
-        (record, run)
+        record.read_messages(trace);
+        record
+    }
+}
+
+impl ClusterRecord {
+    /// Runs a finite scenario.
+    pub fn from_scenario(config: &MembershipConfig) -> ClusterRecord {
+        let protocol = config.protocol();
+        let mut beliefs = Beliefs::new(protocol);
+        let run = run_watched(&protocol, &config.setup(), &mut |snapshot| beliefs.observe(snapshot));
+        beliefs.finish(&run.trace)
     }
 
     /// Returns what `observer` believes about a server.
@@ -264,7 +274,7 @@ mod tests {
     fn records() -> impl Iterator<Item = ClusterRecord> {
         let faults = ["loss=20&do=", "do=900 crash r3;9000 restart r3", "do=0 partition r0 | r3", "do=700 slow r3 900"];
         let queries = faults.into_iter().flat_map(|it| (1..=5).map(move |seed| format!("servers=6&seed={seed}&{it}")));
-        queries.map(|query| ClusterRecord::from_scenario(&scene::parse(&query)).0)
+        queries.map(|query| ClusterRecord::from_scenario(&scene::parse(&query)))
     }
 
     #[test]

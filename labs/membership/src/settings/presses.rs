@@ -28,7 +28,7 @@ impl PressableConfig for MembershipConfig {
             return at..at;
         }
         self.scenario.steps = forked(&self.scenario.steps, at, action.clone());
-        let (record, _) = ClusterRecord::from_scenario(self);
+        let record = ClusterRecord::from_scenario(self);
         let actions = user_actions(self);
         let focus = Focus::new(&record, &actions, at);
         let quiet_end = at + Tick(N_QUIET_INTERVALS * self.interval.0);
@@ -70,7 +70,7 @@ mod tests {
         let mut at = Tick::SECOND;
         let press = |action| {
             at = config.press(action, at).end;
-            let (record, _) = ClusterRecord::from_scenario(&config);
+            let record = ClusterRecord::from_scenario(&config);
             caption(Focus::new(&record, &user_actions(&config), at))
         };
         presses.iter().map(press).collect()

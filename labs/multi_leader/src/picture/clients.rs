@@ -99,8 +99,8 @@ fn figure(scene: &CityScene, client: u8, seat: &Seat, expression: Expression) ->
 
 pub fn remark(scene: &CityScene, client: u8, site: u8) -> Option<Remark> {
     let latest = scene.record.operations_until(scene.at).iter().rfind(|request| request.client == client);
-    let (words, expression) = match &scene.utterances {
-        Some(utterances) => live_remark(&utterances.get(usize::from(client))?.speech)?,
+    let (words, expression) = match &scene.speeches {
+        Some(speeches) => live_remark(speeches.get(usize::from(client))?)?,
         None => {
             let is_reading = latest.is_some_and(|latest| latest.command == Command::Read);
             if !is_reading && let Some(complaint) = complaint(scene, client, site) {
@@ -127,7 +127,7 @@ fn with_whereabouts(scene: &CityScene, words: String, request: &Operation, site:
 }
 
 fn live_remark(speech: &Speech) -> Option<Remark> {
-    let values: Vec<String> = speech.cards.iter().flatten().map(|card| card.value.to_string()).collect();
+    let values: Vec<String> = speech.cards.iter().map(|card| card.text.clone()).collect();
     let words = format!("{} {}", speech.text, values.join(" and ")).trim_end().to_owned();
     let expression = match speech.expression {
         view_model::Expression::Calm => Expression::Calm,

@@ -150,7 +150,7 @@ fn scene<'a>(instant: &Instant<'a>, has_cart: bool, is_narrow: bool) -> CityScen
     let is_live = run.kind != RunKind::Finite;
     CityScene {
         is_asking: instant.is_asking(),
-        utterances: is_live.then(|| instant.utterances(&run.model.panels[0], Vec::new())),
+        speeches: is_live.then(|| instant.speeches(&run.model.panels[0])),
         ..CityScene::new(record_of(run), &run.actions, instant.at, has_cart, is_narrow)
     }
 }

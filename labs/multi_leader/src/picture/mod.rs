@@ -18,9 +18,9 @@ use faultline_model::sim::scenario::ms;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserAction;
 use faultline_viz::cluster::canvas::Press;
-use faultline_viz::cluster::draw::Utterance;
 use faultline_viz::cluster::spotlight::Spotlight;
 use faultline_viz::cluster::view_model::Participant;
+use faultline_viz::cluster::view_model::Speech;
 use faultline_viz::shapes::{self, Tone, picture_size, rounded_rect};
 use yew::prelude::*;
 
@@ -40,7 +40,7 @@ pub struct CityScene<'a> {
     /// Whether a question is open. The comparison is then hidden, because it shows how the rule decides.
     pub is_asking: bool,
     /// What each client says, if the run is live.
-    pub utterances: Option<Vec<Utterance>>,
+    pub speeches: Option<Vec<Speech>>,
     /// The moment that "Why?" explains.
     pub spotlight: Option<&'a Spotlight>,
     pub inputs: Inputs,
@@ -67,7 +67,7 @@ impl<'a> CityScene<'a> {
             has_cart,
             is_narrow,
             is_asking: false,
-            utterances: None,
+            speeches: None,
             spotlight: None,
             inputs,
         }
@@ -103,7 +103,7 @@ impl<'a> CityScene<'a> {
     }
 
     fn is_live(&self) -> bool {
-        self.utterances.is_some()
+        self.speeches.is_some()
     }
 
     /// Returns whether the cart can be changed in the picture.

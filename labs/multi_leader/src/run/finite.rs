@@ -6,7 +6,6 @@ use std::rc::Rc;
 use faultline_lab_kit::live::{LiveViewModel, Panel};
 use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::message_styles::MULTI_LEADER;
 use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_lab_kit::sim::system::System;
 use faultline_model::protocols::multi_leader::Conflicts;
@@ -16,7 +15,6 @@ use faultline_viz::cluster::view_model::{LabData, NEVER};
 use faultline_viz::playback::Timeline;
 use faultline_viz::playback::trace_index::TraceIndex;
 
-use super::MultiLeaderRun;
 use super::record::RunRecord;
 use crate::picture::captions;
 use crate::settings::MultiConfig;
@@ -40,7 +38,7 @@ pub fn finite_run(config: &MultiConfig, _: bool) -> FiniteRun {
     let model = LiveViewModel::new(vec![panel], Vec::new(), Vec::new());
     let config = config.clone();
     let caption = Rc::new(move |instant: &Instant| captions::caption(&config, &record, instant));
-    FiniteRun { timeline: Rc::new(timeline), ..FiniteRun::with_own_renderer(system, model, caption) }
+    FiniteRun { timeline: Rc::new(timeline), ..FiniteRun::with_own_renderer(vec![system], model, caption) }
 }
 
 /// Runs the scenario for the tabs.
@@ -48,9 +46,7 @@ fn system(config: &MultiConfig, record: &RunRecord) -> System {
     let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.n_replicas());
     let experiment =
         experiment.with_merging(config.conflicts == Conflicts::Merge).with_server_names(config.server_names());
-    let config = config.clone();
-    let values_at = Rc::new(move |at| MultiLeaderRun::stored_values_at(&config, at));
-    System::new(crate::LAB.title, experiment, MULTI_LEADER, values_at).with_facts(record.facts.clone())
+    System::new(crate::LAB.title, experiment).with_facts(record.facts.clone())
 }
 
 /// A timeline on which an update takes about a second, and the wait for a retransmission is cut short.

@@ -6,12 +6,12 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{
-    ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MessageGlyph, Panel, READ_WRITE_GUARANTEES,
+    ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Notation, Panel, READ_WRITE_GUARANTEES,
     REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops,
-    trace_fingerprint, with_clients,
+    with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
-use faultline_model::protocols::multi_leader::{Conflicts, Message, MultiLeader};
+use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader};
 use faultline_model::sim::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, play};
 use faultline_model::sim::history::Value;
 use faultline_model::sim::latency::Latency;
@@ -21,8 +21,9 @@ use faultline_model::sim::trace::Trace;
 use faultline_model::sim::world::Setup;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
-use faultline_viz::cluster::view_model::{AnyTrace, LabData};
+use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
+use faultline_viz::narrated::Narrated;
 
 use super::record::{Recorder, RunRecord};
 use crate::settings::MultiConfig;
@@ -66,10 +67,6 @@ impl LiveRun for MultiConfig {
         let facts = Rc::new(facts.with_discards::<MultiLeader>(&run.replicas));
         let record = recorder.finish(&trace, facts.clone());
         view_model(trace, facts, servers, record)
-    }
-
-    fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<MultiLeader>(&*traces[0])
     }
 }
 
@@ -120,7 +117,7 @@ impl LiveWords for MultiConfig {
 }
 
 fn replica_view(values: &[i64], is_up: bool) -> ServerView {
-    let cards = values.iter().map(|value| Some(ValueCard { value: *value, style: ValueStyle::Committed })).collect();
+    let cards = values.iter().map(|value| ValueCard::new(value, ValueStyle::Committed)).collect();
     ServerView { is_down: !is_up, notes: vec!["leader".to_owned()], cards, ..ServerView::default() }
 }
 
@@ -155,10 +152,12 @@ fn view_model(
     servers: Vec<TimeSeries<ServerView>>,
     record: RunRecord,
 ) -> LiveViewModel {
-    let hops = message_hops(&trace, glyph);
+    let trace = Rc::new(Narrated::new(trace));
+    let hops = message_hops(&*trace, Notation::counting_from(0)).collect();
+
     // The chart has the two writers above the reader.
     let row = |client| [0, 2, 1][usize::from(client)];
-    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 3, row, REFUSED);
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 3, row, &REFUSED);
 
     let lab_data = LabData::new(Rc::new(record));
     let server_names = REPLICA_NAMES[0];
@@ -176,15 +175,9 @@ fn view_model(
     LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
 }
 
-/// Returns the glyph of a message between leaders, and whether it is part of a write.
-fn glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
-    let Message::Update { entry, .. } = message else { return None };
-    let value = Value::number(Some(&entry.version.value));
-    Some((MessageGlyph::Value(ValueCard { value, style: ValueStyle::Latest }), true))
-}
-
 #[cfg(test)]
 mod tests {
+    use faultline_lab_kit::live::MessageGlyph;
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_tests::run_cache::check_run_cache;
 
@@ -199,7 +192,7 @@ mod tests {
             model.panels[0]
                 .hops
                 .iter()
-                .any(|hop| matches!(hop.glyph, MessageGlyph::Siblings([one, other]) if one != other))
+                .any(|hop| matches!(&hop.glyph, MessageGlyph::Reply(card) if card.text.contains(", ")))
         );
     }
 

@@ -14,17 +14,14 @@ use std::rc::Rc;
 
 use faultline_lab_kit::sim::client_stats::{ClientStats, Latencies};
 use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_lab_kit::sim::stored_at;
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::counterexample::{Scope, SearchSpec};
 use faultline_model::protocols::multi_leader::{Conflicts, Entry, Loss, Message, MultiLeader, Note, Version, losses};
 use faultline_model::protocols::version::Dot;
 use faultline_model::sim::history::Operation;
 use faultline_model::sim::latency::Latency;
-use faultline_model::sim::protocol::StoredValue;
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::sim::trace::{Event, EventKind, MessageRecord, Payload, Trace};
-use faultline_model::sim::world::run;
 use faultline_model::units::ids::{Endpoint, MessageId, OpId, ShortStr};
 use faultline_model::units::tick::Tick;
 
@@ -95,12 +92,13 @@ impl MultiLeaderRun {
     /// Runs the scenario and checks it.
     pub fn compute(config: &MultiConfig) -> MultiLeaderRun {
         let protocol = config.protocol();
-        let finished = run(&protocol, &config.setup());
-        let accepted = accepted_writes(&finished.trace).into();
-        let dropped = losses(&finished.trace);
-        let mut propagation = PropagationStats::from_trace(&protocol, &finished.trace);
-        let stats =
-            ClientStats::from_run(&protocol, finished, config.n_replicas(), config.conflicts == Conflicts::Merge);
+        let merges = config.conflicts == Conflicts::Merge;
+        let stats = ClientStats::simulate(&protocol, &config.setup(), config.n_replicas(), merges);
+        let trace = stats.experiment.trace();
+
+        let accepted = accepted_writes(trace).into();
+        let dropped = losses(trace);
+        let mut propagation = PropagationStats::from_trace(&protocol, trace);
         propagation.is_converged = !stats.experiment.violates(Property::Converged);
         // A dropped write is not lost if a client that had seen it wrote again.
         let losses = dropped.into_iter().filter(|loss| stats.is_lost(loss.lost)).collect();
@@ -118,11 +116,6 @@ impl MultiLeaderRun {
             Some(LostWrite { loser: self.accepted_write(loss.lost)?, winner: self.accepted_write(loss.winner)? })
         };
         self.losses.iter().filter_map(lost).collect()
-    }
-
-    /// Returns each replica's stored values at time `at`, and whether it is up.
-    pub fn stored_values_at(config: &MultiConfig, at: Tick) -> Vec<(Vec<StoredValue>, bool)> {
-        stored_at(&config.protocol(), &config.setup(), at)
     }
 }
 

@@ -365,7 +365,8 @@ mod tests {
         let config: MultiConfig = scene::parse("story=likes&sites=3&topology=ring&conflicts=siblings&lat=exp 9ms");
         let record = RunRecord::from_scenario(&config);
         for at in (0..500).step_by(7).map(|ms| Tick(ms * 1_000)) {
-            let rerun = faultline_lab_kit::sim::stored_at(&config.protocol(), &config.setup(), at);
+            let rerun = faultline_model::sim::world::run_until(&config.protocol(), &config.setup(), at)
+                .stored_values(&config.protocol());
             for (replica, (stored, _)) in (0..).zip(rerun) {
                 let recorded = record.replica(replica, at).values.iter().map(|stored| &stored.value);
                 assert!(recorded.eq(stored.iter().map(|stored| &stored.value)), "r{replica} at {at:?}");

@@ -64,48 +64,61 @@ const OFF_CENTRE: f64 = 0.36;
 /// The least width of a replica in the row that has a note, such as its votes.
 const NOTED_WIDTH_MIN: f64 = 44.0;
 
-/// Lays out a live run as a row, or returns `None` if that has no room for its replicas, their notes or their hints.
-pub fn row_layout(config: &QuorumConfig, catch_up: &CatchUp, is_narrow: bool) -> Option<ClusterLayout> {
+/// The width of a character of a replica's values, at their smallest.
+const CHAR_WIDTH: f64 = 7.0;
+
+/// What a run's servers must have room for, besides their notes.
+#[derive(Clone, Copy)]
+pub struct Contents<'a> {
+    pub catch_up: &'a CatchUp,
+    /// The most characters that a replica's values take side by side.
+    pub card_width: usize,
+}
+
+/// Lays out a scene as a row, or as a column if the row has no room for its servers, their contents or their hints.
+pub fn scene_layout(cast: &Cast, config: &QuorumConfig, contents: Contents, is_narrow: bool) -> ClusterLayout {
+    let Contents { catch_up, card_width } = contents;
+    let mut row = if cast.routes.is_empty() {
+        ClusterLayout::row(cast.n_servers, is_narrow)
+    } else {
+        ClusterLayout::coordinated_row(cast, is_narrow)
+    };
+
     let has_two_notes = !config.votes().is_empty() && config.has_round_trips();
-    if config.has_hints || has_two_notes {
-        return None;
-    }
-    let mut layout = ClusterLayout::row(config.n, is_narrow)?;
-    if config.has_notes() && layout.servers[0].size.0 < NOTED_WIDTH_MIN {
-        return None;
-    }
+    let note_width = if config.has_notes() { NOTED_WIDTH_MIN } else { 0.0 };
+    let fits = |row: &mut ClusterLayout| {
+        row.servers[0].size.0 >= note_width.max(CHAR_WIDTH * card_width.saturating_sub(1) as f64)
+    };
+    let Some(mut row) = row.take_if(fits).filter(|_| !config.has_hints && !has_two_notes) else {
+        return cluster_layout(cast, config.n, catch_up, is_narrow);
+    };
 
     if catch_up.transfers.times().next().is_some() {
-        link_servers(&mut layout, |_, from, to| top_arc(from, to));
+        row.link_neighbours();
     }
-    Some(layout)
+    row
 }
 
-/// Returns the curve above the row from one server to a later one.
-fn top_arc(from: Rect, to: Rect) -> [Point; 4] {
-    let start = (from.right() - 6.0, from.top());
-    let end = (to.left() + 6.0, to.top());
-    let height = 24.0 + (end.0 - start.0) / 8.0;
-    [start, (start.0, start.1 - height), (end.0, end.1 - height), end]
-}
-
-/// Adds a quiet link between any two servers that have none.
-fn link_servers(layout: &mut ClusterLayout, curve: fn(&ClusterLayout, Rect, Rect) -> [Point; 4]) {
-    let servers = layout.servers.clone();
-    for (one, from) in (0..).zip(&servers) {
-        for (other, to) in (0..).zip(&servers).skip(usize::from(one) + 1) {
-            layout.add_quiet_link(Server(one), Server(other), curve(layout, *from, *to));
+/// Adds a quiet link on the right of the column between any two servers that have none.
+fn link_servers(layout: &mut ClusterLayout) {
+    let reach = if layout.is_narrow { 40.0 } else { 84.0 };
+    let ends: Vec<Point> =
+        layout.servers.iter().map(|rect| (rect.right(), rect.centre.1 + rect.size.1 * 0.32)).collect();
+    for (one, from) in (0..).zip(&ends) {
+        for (other, to) in (0..).zip(&ends).skip(usize::from(one) + 1) {
+            layout.add_quiet_link(Server(one), Server(other), elbow(*from, from.0 + reach, *to));
         }
     }
 }
 
-/// Lays out a run without spares or hints.
+/// Lays out a real system's recording, which has no timeout to fill the clients' rings.
 pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
-    cluster_layout(cast, cast.n_servers, &CatchUp::default(), is_narrow)
+    let row = ClusterLayout::coordinated_row(cast, is_narrow).map(|row| ClusterLayout { has_rings: false, ..row });
+    row.unwrap_or_else(|| cluster_layout(cast, cast.n_servers, &CatchUp::default(), is_narrow))
 }
 
-/// Lays out a run with `n` replicas. Any further server is a spare.
-pub fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -> ClusterLayout {
+/// Lays out a column of `n` replicas. Any further server is a spare.
+fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -> ClusterLayout {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let layout =
         ClusterLayout { style: PictureStyle::Column, is_narrow, size: geometry.size, ..ClusterLayout::default() };
@@ -121,19 +134,12 @@ pub fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -
         column.add_fan(route.server, edge);
     }
     if !cast.routes.is_empty() || catch_up.transfers.times().next().is_some() {
-        link_servers(&mut column.layout, side_arc);
+        link_servers(&mut column.layout);
     }
 
     // Only a rift is a partition: a client's cut link does not split the replicas.
     column.layout.omit_link_labels();
     column.layout
-}
-
-/// Returns the curve on the right of the column from one server to another.
-fn side_arc(layout: &ClusterLayout, from: Rect, to: Rect) -> [Point; 4] {
-    let reach = if layout.is_narrow { 40.0 } else { 84.0 };
-    let end = |rect: Rect| (rect.right(), rect.centre.1 + rect.size.1 * 0.32);
-    elbow(end(from), from.right() + reach, end(to))
 }
 
 /// Returns the height of the shelves of hints under a server.

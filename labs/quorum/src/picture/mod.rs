@@ -1,4 +1,4 @@
-//! The lab's picture: a row of replicas between Ana and Ben, or a column if there are coordinators or stand-ins.
+//! The lab's picture: a row of replicas between Ana and Ben, or a column where that has no room.
 
 pub mod description;
 pub mod layout;
@@ -12,7 +12,7 @@ use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::description::SystemState;
 use yew::Html;
 
-use self::layout::{cluster_layout, row_layout};
+use self::layout::{Contents, scene_layout};
 use self::overlay::overlay;
 use self::read_outs::ReadOuts;
 use super::settings::QuorumConfig;
@@ -20,8 +20,8 @@ use super::settings::QuorumConfig;
 impl LivePicture for QuorumConfig {
     fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
         let catch_up = model.panels[0].lab_data.get().expect("`simulate` records the hints");
-        let column = || cluster_layout(&Cast::live(self.n + self.n_active_spares(), &[]), self.n, catch_up, is_narrow);
-        row_layout(self, catch_up, is_narrow).unwrap_or_else(column)
+        let cast = Cast::live(self.n + self.n_active_spares(), &[]);
+        scene_layout(&cast, self, Contents { catch_up, card_width: 0 }, is_narrow)
     }
 
     fn slowdown(&self) -> Tick {

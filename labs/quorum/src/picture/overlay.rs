@@ -1,12 +1,11 @@
 //! What the quorum lab adds to its picture: the shelves of hints, the arrow of a transfer, and the halo of a late write.
 
 use faultline_lab_kit::live::{
-    ClusterLayout, MessageGlyph, MessageHop, OpStatus, Participant, Rect, ValueStyle, server_list,
+    ClusterLayout, MessageGlyph, MessageHop, OpStatus, Participant, Rect, ValueCard, ValueStyle, server_list,
 };
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::cluster::draw::{card_grid, message_position, quorum_tag};
 use faultline_viz::cluster::instant::Instant;
-use faultline_viz::cluster::view_model::TextCard;
 use faultline_viz::shapes::{arrowhead, centred_rect, centred_text, circle, curve_path};
 use yew::prelude::*;
 
@@ -44,7 +43,7 @@ fn overtaken_writes(context: &OverlayContext) -> Vec<Html> {
         let is_to_quorum = matches!(hop.to, Participant::Server(server) if snapshot.quorums.read.contains(&server));
         is_to_quorum && hop.sent < read.invoked && matches!(hop.glyph, MessageGlyph::Value(_))
     };
-    let hops = panel.hops_near(at, panel.timeout + panel.timeout).map(|(_, hop)| hop).filter(|hop| is_overtaken(hop));
+    let hops = panel.hops.between(at, at).map(|(_, hop)| hop).filter(|hop| is_overtaken(hop));
     let positions = hops.filter_map(|hop| message_position(hop, layout, at));
     positions.map(|position| circle("overtaken", position, HALO_RADIUS * layout.symbol_scale())).collect()
 }
@@ -90,7 +89,7 @@ fn shelf(Shelf { owners, value }: &Shelf, place: Rect, is_under_server: bool, co
         <g>
             { centred_rect("shelf", place, 0.0) }
             { centred_text("start", (words_left, y), context.layout.small_font(), words) }
-            { card_grid(&[TextCard::new(value, ValueStyle::Latest)], card_area, CARD_HEIGHT) }
+            { card_grid(&[ValueCard::new(value, ValueStyle::Latest)], card_area, CARD_HEIGHT) }
             { for has_counted.then(|| quorum_tag("tag", "W", (place.left(), y), 10.0)) }
         </g>
     }

@@ -1,61 +1,101 @@
 //! A finite leaderless run in the picture of a live one, with its badges, labels and sentences.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{ServerView, TimeSeries};
+use faultline_lab_kit::live::{Notation, Participant, ServerView};
+use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::message_styles::LEADERLESS;
-use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
+use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::explain::RunFacts;
-use faultline_model::protocols::leaderless::Leaderless;
+use faultline_model::protocols::leaderless::{Conflicts, Leaderless};
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
-use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::trace::Recording;
-use faultline_model::sim::world::{Setup, Simulator};
+use faultline_model::sim::world::run_watched;
+use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
 use faultline_viz::captions::result_sentence;
 use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
-use faultline_viz::narrated::Narrated;
 use faultline_viz::wording::{Outlook, Wording};
 
 use super::catch_up::CatchUp;
-use super::rounds::{Coordinator, QuorumTrace, Round, marks};
-use super::stored::replay;
+use super::hops::hops;
+use super::rounds::{Coordinator, QuorumTrace, Round, marks, with_progress};
 use crate::LAB;
-use crate::picture::layout::cluster_layout;
+use crate::picture::layout::{Contents, scene_layout};
 use crate::settings::QuorumConfig;
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
     let protocol = config.protocol();
     let setup = config.setup();
-    let experiment = super::experiment(config);
-    let recording = &*experiment.recording;
-    let trace = Narrated::of(recording).and_then(Narrated::trace_as).expect("a simulated leaderless run");
-
-    let mut catch_up = CatchUp::default();
-    catch_up.add_transfers(trace);
-    let servers = replay(config, &experiment, &mut catch_up);
+    let (experiment, catch_up, timestamps) = simulate(config);
+    let trace = experiment.trace::<Leaderless>();
 
     let facts = Rc::new(RunFacts::from_scenario(&protocol, &setup));
-    let own = own_values(&protocol, &setup, recording.operations());
+    let own: Vec<Vec<Value>> = trace.operations.iter().map(|read| own_values(&experiment, read)).collect();
     let coordinator = Coordinator::Server { n: protocol.n, own: &own };
     let rounds = QuorumTrace { trace, coordinator, phases: &[(Tick::ZERO, &protocol)], facts: &facts }.rounds();
-    let explanations = rounds.iter().map(|round| explanation(recording, &facts, round)).collect();
 
-    let timed_out = recording.operations().iter().filter(|operation| is_timed_out_read(operation, &facts));
-    let timed_out = timed_out.map(|read| read.id).collect();
-    let experiment = experiment.with_timed_out_reads(timed_out);
-    let stored_at = Rc::new(move |at| stored_at(&protocol, &setup, at));
-    let system = System::new(LAB.title, experiment, LEADERLESS, stored_at).with_facts(facts);
+    let timed_out = trace.operations.iter().filter(|operation| is_timed_out_read(operation, &facts));
+    let experiment = experiment.clone().with_timed_out_reads(timed_out.map(|read| read.id).collect());
+    let explanations = rounds.iter().map(|round| explanation(&*experiment.recording, &facts, round)).collect();
 
-    let mut finite = FiniteRun::with_picture(vec![System { explanations, ..system }], is_narrow, &|cast| {
-        cluster_layout(cast, config.n, &catch_up, is_narrow)
+    let contents = Contents { catch_up: &catch_up, card_width: widest_cards(&experiment) };
+    let system = System { explanations, timestamps: Rc::new(timestamps), ..System::new(LAB.title, experiment) };
+    let mut finite = FiniteRun::with_picture(vec![system.with_facts(facts)], is_narrow, &|cast| {
+        scene_layout(cast, config, contents, is_narrow)
     });
-    fill_panel(&mut finite, &rounds, servers, catch_up);
+
+    let recording = finite.systems[0].experiment.recording.clone();
+    let panel = finite.panel_mut(0);
+    panel.hops = hops(&*recording, trace, Notation::of(&trace.operations)).collect();
+    for (server, views) in (0..).zip(&mut panel.servers) {
+        *views = views.map(|view| ServerView { notes: config.server_notes(server), ..view.clone() });
+    }
+    let tells_times = false;
+    for (client, said) in (0..).zip(&mut panel.speech) {
+        *said = with_progress(said, &rounds, client, tells_times);
+    }
+
+    let (quorums, overlaps) = marks(&rounds);
+    panel.quorums = quorums;
+    panel.labels = catch_up.labels(&overlaps);
+    panel.timeout = config.timeout + setup.network.client_delay + setup.network.client_delay;
+    panel.lab_data = LabData::new(catch_up);
     finite
+}
+
+/// Runs the scenario. Also returns its hints, and its timestamps if last write wins has lost a write by them.
+fn simulate(config: &QuorumConfig) -> (Experiment, CatchUp, BTreeMap<OpId, Tick>) {
+    let protocol = config.protocol();
+    let mut catch_up = CatchUp::default();
+    let mut timestamps = BTreeMap::new();
+
+    let experiment = Experiment::record(&protocol, config.n, |watch| {
+        run_watched(&protocol, &config.setup(), &mut |snapshot| {
+            watch(snapshot);
+            catch_up.observe(snapshot.at, Participant::Server(snapshot.replica), snapshot.state);
+            let versions = snapshot.state.stored().flat_map(|(_, versions)| versions);
+            timestamps.extend(versions.map(|version| (version.op, version.stamp.clock)));
+        })
+    });
+    catch_up.add_transfers(experiment.trace());
+
+    if config.conflicts != Conflicts::LastWriteWins || !experiment.violates(Property::NoAckedWriteLost) {
+        timestamps.clear();
+    }
+    (experiment.with_merging(config.conflicts == Conflicts::Merge), catch_up, timestamps)
+}
+
+/// Returns the most characters that a replica's values take side by side.
+fn widest_cards(experiment: &Experiment) -> usize {
+    let notation = Notation::of(experiment.recording.operations());
+    let states = experiment.holdings.iter().flat_map(|series| series.values());
+    let widths = states.map(|(values, _)| values.iter().map(|it| notation.text(it.key, &it.value).len() + 1).sum());
+    widths.max().unwrap_or_default()
 }
 
 /// Returns whether a read that is recorded as refused has in fact waited for its timeout.
@@ -63,21 +103,6 @@ fn is_timed_out_read(operation: &Operation, facts: &RunFacts) -> bool {
     operation.command == Command::Read
         && matches!(operation.outcome, Outcome::Refused { .. })
         && !facts.is_refused(operation)
-}
-
-/// Adds the badges and the labels and, if the run is drawn as a column, the servers' values and hints.
-fn fill_panel(finite: &mut FiniteRun, rounds: &[Round], servers: Vec<TimeSeries<ServerView>>, catch_up: CatchUp) {
-    let has_column = finite.layouts[0].is_in_pixels();
-    let panel = finite.panel_mut(0);
-
-    let (quorums, overlaps) = marks(rounds);
-    panel.quorums = quorums;
-    panel.labels = catch_up.labels(&overlaps);
-
-    if has_column {
-        panel.servers = servers;
-        panel.lab_data = LabData::new(catch_up);
-    }
 }
 
 /// Explains a result. Any client may write or read here, so a success first says whose it is.
@@ -95,21 +120,11 @@ fn explanation(recording: &dyn Recording, facts: &RunFacts, round: &Round) -> Op
     Some(format!("{}. {cause}", result_sentence(recording, operation)))
 }
 
-/// Returns what each read's coordinator stored when the request arrived. A trace does not record that.
-fn own_values(protocol: &Leaderless, setup: &Setup, operations: &[Operation]) -> Vec<Vec<Value>> {
-    let reads = operations.iter().filter(|operation| !operation.command.is_write());
-    let mut reads: Vec<(Tick, &Operation)> = reads.filter_map(|read| Some((read.received?, read))).collect();
-    reads.sort_by_cached_key(|(at, _)| *at);
-
-    let mut simulator = Simulator::new(protocol, setup);
-    let mut values = vec![Vec::new(); operations.len()];
-    for (at, read) in reads {
-        simulator.advance(at);
-        let stored = simulator.replicas().nth(read.replica.into()).map(|(replica, _)| protocol.holdings(replica));
-        let served = stored.into_iter().flatten().filter(|entry| entry.key == read.key && !entry.is_hint);
-        values[read.id.0 as usize] = served.map(|entry| entry.value).collect();
-    }
-    values
+/// Returns what a request's coordinator stored when the request arrived.
+fn own_values(experiment: &Experiment, request: &Operation) -> Vec<Value> {
+    let state = request.received.and_then(|at| experiment.holdings[usize::from(request.replica)].at(at));
+    let served = state.into_iter().flat_map(|(values, _)| values).filter(|it| it.key == request.key && !it.is_hint);
+    served.map(|stored| stored.value.clone()).collect()
 }
 
 #[cfg(test)]
@@ -117,7 +132,6 @@ mod tests {
 
     use faultline_lab_kit::page_state::scene;
     use faultline_viz::cluster::labels::Anchor;
-    use faultline_viz::cluster::snapshot::ClusterSnapshot;
 
     use super::*;
 
@@ -134,7 +148,7 @@ mod tests {
         let labels =
             |at| panel.labels.at(at).into_iter().flatten().map(|it| (it.term.text, it.anchor)).collect::<Vec<_>>();
         let layout = panel.layouts.at(Tick(100_000)).expect("a layout");
-        assert!(layout.arms[0].overlaps(layout.servers[2], (0.0, 0.0)));
+        assert_eq!(layout.arms[0].centre.0, layout.servers[2].centre.0);
         assert_eq!(labels(end), [("quorum overlap", Anchor::Server(1))]);
         let quorums = panel.quorums.at(end).expect("quorums");
         assert_eq!((&quorums.write[..], &quorums.read[..]), (&[0, 1][..], &[2, 1][..]));
@@ -158,10 +172,7 @@ mod tests {
             let finite = finite_run(&scene::parse(&query), false);
             let (model, end) = (&finite.run.model, finite.timeline.end());
             let recording = finite.systems[0].index.recording();
-            let replay = model.panels[0].replay.as_ref().expect("a finite run");
-            let snapshot = ClusterSnapshot::at(&model.panels[0], &finite.layouts[0], &finite.run.actions, end, end);
-            let bubble =
-                replay.0(&model.panels[0], &finite.layouts[0], &snapshot, end).utterances[0].speech.text.to_lowercase();
+            let bubble = model.panels[0].speech[0].at(end).expect("a bubble").text.to_lowercase();
             let events =
                 recording.events().iter().map(|event| faultline_viz::captions::event_caption(recording, event));
             let labels = (0..recording.messages().len() as u32)

@@ -2,33 +2,32 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::live::{
-    ClientHistory, CompletedOp, Counter, LiveRun, LiveViewModel, LiveWords, Panel, Participant, REFUSED, ServerView,
-    TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, participant_name, trace_fingerprint,
+    ClientHistory, CompletedOp, Counter, Hops, LiveRun, LiveViewModel, LiveWords, MessageHop, Notation, Panel,
+    Participant, REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts,
+    participant_name,
 };
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::sim::live_params::phases;
 use faultline_model::analysis::explain::{Elections, RunFacts};
-use faultline_model::protocols::leaderless::{Leaderless, Version};
+use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::sim::closed_loop::play_timed;
 use faultline_model::sim::scenario::ms;
-use faultline_model::sim::trace::Trace;
+use faultline_model::sim::trace::{Payload, Trace};
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
-use faultline_viz::cluster::view_model::{AnyTrace, LabData, TextCard};
+use faultline_viz::cluster::draw::LINGER;
+use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
+use faultline_viz::narrated::Narrated;
 
 use super::awaited::with_awaited;
 use super::catch_up::CatchUp;
 use super::coordinators::{Coordinators, SERVERS_MAX};
 use super::goals::COUNTERS;
-use super::hops::{hops, number};
+use super::hops::hops;
 use super::live_setup::BEN;
 use super::rounds::{self, Coordinator, QuorumTrace, digest, marks, with_progress};
 use crate::settings::QuorumConfig;
-
-/// A message stays in the picture for three times this long, for each unit of the time scale.
-const FLIGHT_PER_SCALE: Tick = Tick::from_millis(20);
 
 const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [overlap](term:quorum-overlap). \
                                Ben’s write succeeded without any replica that had confirmed Ana’s.";
@@ -69,13 +68,29 @@ impl LiveRun for QuorumConfig {
         let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
         let rounds = rounds.rounds();
 
-        let hops = hops(&trace, coordinators, config.initial);
-        view_model(Simulated { trace, facts, rounds, catch_up }, Panel { hops, servers, ..Panel::default() }, configs)
+        let recording = Rc::new(Narrated::new(trace.clone()));
+        let hops = drawn_hops(&recording, &trace, coordinators, config.initial);
+        view_model(
+            Simulated { recording, facts, rounds, catch_up },
+            Panel { hops, servers, ..Panel::default() },
+            configs,
+        )
     }
+}
 
-    fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<Leaderless>(&*traces[0])
-    }
+/// Returns the messages among the servers and the clients' own coordinators, which are drawn as those clients.
+fn drawn_hops(recording: &Narrated, trace: &Trace<Leaderless>, coordinators: Coordinators, initial: i64) -> Hops {
+    let all = hops(recording, trace, Notation::counting_from(initial)).zip(&trace.payloads);
+    let drawn = all.filter_map(|(hop, payload)| match (hop.from, hop.to, payload) {
+        // The replicas compare their data all the time, and mostly find nothing to send.
+        (.., Payload::Peer(Message::Digest { .. })) => None,
+        (.., Payload::Peer(Message::Sync { versions, .. })) if versions.is_empty() => None,
+        (Participant::Server(from), Participant::Server(to), _) => {
+            Some(MessageHop { from: coordinators.participant(from), to: coordinators.participant(to), ..hop })
+        }
+        _ => None,
+    });
+    drawn.collect()
 }
 
 /// Returns a series for every server that a run can have, each starting up and with the `initial` value.
@@ -90,16 +105,17 @@ fn initial_servers(coordinators: Coordinators, initial: i64) -> Vec<TimeSeries<S
 
 /// Returns the view of a replica. Before its first write, it has the `initial` value. Siblings name their writers.
 fn server_view(versions: &[Version], is_up: bool, coordinators: Coordinators, initial: i64) -> ServerView {
-    let mut view = ServerView { is_down: !is_up, ..ServerView::default() };
-    let sibling = |version: &Version| TextCard {
+    // No sibling is older than another.
+    let sibling = |version: &Version| ValueCard {
         caption: participant_name(coordinators.participant(version.stamp.replica)).to_owned(),
-        ..TextCard::new(&version.value, ValueStyle::Latest)
+        ..ValueCard::new(&version.value, ValueStyle::Committed)
     };
-    match versions {
-        [] | [_] => view.cards.push(Some(ValueCard { value: number(versions, initial), style: ValueStyle::Latest })),
-        _ => view.values = versions.iter().map(sibling).collect(),
-    }
-    view
+    let cards = match versions {
+        [] => vec![ValueCard::new(initial, ValueStyle::Latest)],
+        [only] => vec![ValueCard::new(&only.value, ValueStyle::Latest)],
+        _ => versions.iter().map(sibling).collect(),
+    };
+    ServerView { is_down: !is_up, cards, ..ServerView::default() }
 }
 
 /// Adds the notes that the settings give a server at each time. A spare serves none of the data that it once had.
@@ -146,7 +162,7 @@ impl QuorumConfig {
 
 /// A run, and what has been read from its trace.
 struct Simulated {
-    trace: Rc<Trace<Leaderless>>,
+    recording: Rc<Narrated>,
     facts: Rc<RunFacts>,
     rounds: Vec<rounds::Round>,
     catch_up: CatchUp,
@@ -154,19 +170,17 @@ struct Simulated {
 
 /// Builds the view model around a `panel` that has its servers and messages. `configs` lists the settings over time.
 fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) -> LiveViewModel {
-    let Simulated { trace, facts, rounds, catch_up } = run;
+    let Simulated { recording, facts, rounds, catch_up } = run;
     let config = &configs[0].1;
     let tells_times = config.has_own_latencies();
 
     let system_index = 0;
     let n_clients = 2;
     let ClientHistory { ops, mut results, requests, speech, newest } =
-        client_history(&facts, system_index, n_clients, |client| client, REFUSED);
+        client_history(&facts, system_index, n_clients, |client| client, &REFUSED);
     let speech = (0..).zip(&speech).map(|(client, said)| with_progress(said, &rounds, client, tells_times)).collect();
 
-    let mut time_scale = config.strings().time_scale;
-    if let Some(distances) = config.distances {
-        time_scale = time_scale.max(distances.far().0.div_ceil(FLIGHT_PER_SCALE.0));
+    if config.distances.is_some() {
         for result in &mut results {
             result.wait = Some(result.returned - result.invoked);
         }
@@ -189,7 +203,7 @@ fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) ->
         labels: catch_up.labels(&overlaps),
         digest: sentences,
         timeout: config.live_timeout(),
-        time_scale,
+        linger: Some(Tick(LINGER.0 * config.strings().time_scale)),
         facts: Some(facts.clone()),
         lab_data: LabData::new(catch_up),
         ..panel
@@ -201,7 +215,7 @@ fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) ->
         explain: explain_from_facts(facts, Names::LETTERS, ops, move |completed| {
             explain_success(&rounds, completed, tells_times)
         }),
-        traces: vec![trace],
+        traces: vec![recording],
     }
 }
 
@@ -272,7 +286,7 @@ mod tests {
         let (model, end) = (QuorumConfig::simulate(&[(Tick::ZERO, config)], Tick(50_000)), Tick(50_000));
         assert!(model.explain_at(0, end).contains("Ana’s write was [refused]"));
         assert_eq!(model.panels[0].speech[0].at(end).map(|speech| speech.text), Some("Refused"));
-        let initial = [Some(ValueCard { value: 0, style: ValueStyle::Latest })];
+        let initial = [ValueCard::new(0, ValueStyle::Latest)];
         assert!(model.panels[0].servers[2].at(end).is_some_and(|server| server.cards == initial));
         let counters: String = faultline_viz::cluster::clients::summarise_ops(&model.results, end)
             .into_iter()

@@ -18,7 +18,6 @@ pub mod prices;
 mod remedies;
 pub mod report;
 pub mod rounds;
-mod stored;
 mod surprises;
 mod why;
 

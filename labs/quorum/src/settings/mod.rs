@@ -4,8 +4,8 @@ pub mod counting;
 pub mod distance;
 mod round_trips;
 
-use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::live::with_standing_faults;
+use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
     Setting, SettingValue, SliderSetting, TextSetting, row, state_row,

@@ -82,15 +82,12 @@ impl ReplicaRow {
 
     fn replica(&self, nth: u8, has_write: bool) -> Html {
         let ReplicaRow { step, gap, .. } = *self;
-        let value = if has_write {
-            ValueCard { value: 2, style: ValueStyle::Latest }
-        } else {
-            ValueCard { value: 1, style: ValueStyle::Stale }
-        };
+        let value =
+            if has_write { ValueCard::new(2, ValueStyle::Latest) } else { ValueCard::new(1, ValueStyle::Stale) };
         html! {
             <>
                 <rect class="replica" x={coord(self.x(nth) + gap)} y="59" width={coord(step - 2.0 * gap)} height="58" />
-                { card((self.x(nth) + step / 2.0, 88.0), value, (step / 2.0).min(34.0)) }
+                { card((self.x(nth) + step / 2.0, 88.0), &value, (step / 2.0).min(34.0)) }
             </>
         }
     }

@@ -6,7 +6,7 @@ use faultline_lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Re
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::Anchor;
 use faultline_viz::cluster::layout::straight;
-use faultline_viz::cluster::recorded::routing::route;
+use faultline_viz::cluster::routing::route;
 use faultline_viz::shapes::{Point, coord};
 
 /// The height of a row of clients on a phone.

@@ -5,14 +5,12 @@ use std::rc::Rc;
 use faultline_lab_kit::clip::RunClip;
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::settings::setting::Config;
+use faultline_lab_kit::sim::Experiment;
 use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::message_styles::RAFT;
-use faultline_lab_kit::sim::stored_at;
 use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::why::Explained;
-use faultline_model::protocols::raft::Raft;
 use faultline_model::sim::trace::Recording;
-use faultline_model::sim::world::{Setup, Simulator};
+use faultline_model::sim::world::run_watched;
 use faultline_ui::lazy_view;
 use faultline_viz::cluster::view_model::LabData;
 
@@ -25,15 +23,20 @@ use crate::settings::RaftConfig;
 
 /// Runs a finite scenario.
 pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
-    let experiment = run::experiment(config);
     let protocol = config.protocol();
     let setup = config.setup();
-    let history = replay(&protocol, &setup, &*experiment.recording);
-    let layout = cluster_layout(config.servers, setup.n_clients, &routes(&*experiment.recording), is_narrow);
+    let mut history = ClusterHistory::new(&protocol, &setup);
+    let experiment = Experiment::record(&protocol, config.servers, |watch| {
+        run_watched(&protocol, &setup, &mut |snapshot| {
+            watch(snapshot);
+            history.observe(&protocol, snapshot.at, snapshot.replica, snapshot.state, snapshot.is_up);
+        })
+    });
+    history.add_notes(experiment.trace());
+    run::check(&experiment);
 
-    let stored = Rc::new(move |at| stored_at(&protocol, &setup, at));
-    let mut system = System::new(crate::LAB.title, experiment, RAFT, stored);
-    system.facts = config.facts().pop();
+    let layout = cluster_layout(config.servers, setup.n_clients, &routes(&*experiment.recording), is_narrow);
+    let system = System { facts: config.facts().pop(), ..System::new(crate::LAB.title, experiment) };
 
     let mut finite = FiniteRun::new(vec![system], is_narrow);
     let panel = finite.panel_mut(0);
@@ -41,21 +44,6 @@ pub fn finite_run(config: &RaftConfig, is_narrow: bool) -> FiniteRun {
     panel.labels = narration::labels(&history);
     panel.lab_data = LabData::new(Rc::new(history));
     FiniteRun { layouts: vec![Rc::new(layout)], ..finite }
-}
-
-/// Replays a run and observes the servers after each event, because a trace does not record their states.
-fn replay(protocol: &Raft, setup: &Setup, recording: &dyn Recording) -> ClusterHistory {
-    let mut history = ClusterHistory::new(protocol, setup);
-    let mut simulator = Simulator::new(protocol, setup);
-    for events in recording.events().chunk_by(|one, other| one.at == other.at) {
-        let at = events[0].at;
-        simulator.advance(at);
-        for (server, (replica, is_up)) in (0..).zip(simulator.replicas()) {
-            history.observe(protocol, at, server, replica, is_up);
-        }
-    }
-    history.add_notes(&simulator.finish().trace);
-    history
 }
 
 /// Returns the (client, server) pairs that have a request, in order and each once.

@@ -212,18 +212,12 @@ impl ClusterHistory {
 
     /// Returns the servers as the shared renderer draws them. The lab's overlay adds their terms and logs.
     pub fn server_views(&self) -> Vec<TimeSeries<ServerView>> {
-        let views = |states: &TimeSeries<Rc<ServerState>>| {
-            let mut views = TimeSeries::default();
-            for at in states.times() {
-                let is = |status| states.at(at).is_some_and(|state| state.status == status);
-                views.push(
-                    at,
-                    ServerView { is_down: is(Status::Down), is_leader: is(Status::Leader), ..ServerView::default() },
-                );
-            }
-            views
+        let view = |state: &Rc<ServerState>| ServerView {
+            is_down: state.status == Status::Down,
+            is_leader: state.status == Status::Leader,
+            ..ServerView::default()
         };
-        self.servers.iter().map(views).collect()
+        self.servers.iter().map(|states| states.map(view)).collect()
     }
 }
 

@@ -5,19 +5,19 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{
-    Band, ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MessageGlyph, Panel,
-    READ_WRITE_GUARANTEES, REFUSED, ValueCard, ValueStyle, client_history, explain_from_facts, leader_workload,
-    message_hops, trace_fingerprint, with_clients,
+    Band, ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MessageGlyph, Notation, Panel,
+    READ_WRITE_GUARANTEES, REFUSED, client_history, explain_from_facts, leader_workload, message_hops, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::analysis::leadership::leadership_intervals_in;
-use faultline_model::protocols::raft::{AppendResult, Message, Raft, SafetyRules};
+use faultline_model::protocols::raft::{Raft, SafetyRules};
 use faultline_model::sim::closed_loop::{Phase, Request, Round, play};
 use faultline_model::sim::trace::Trace;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
-use faultline_viz::cluster::view_model::{AnyTrace, LabData};
+use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
+use faultline_viz::narrated::Narrated;
 
 use super::history::ClusterHistory;
 use super::narration::{self, name};
@@ -60,10 +60,6 @@ impl LiveRun for RaftConfig {
         let trace = Rc::new(run.trace);
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
         view_model(trace, facts, Rc::new(history))
-    }
-
-    fn hash_traces(traces: &[AnyTrace]) -> String {
-        trace_fingerprint::<Raft>(&*traces[0])
     }
 }
 
@@ -157,9 +153,13 @@ fn workload(config: &RaftConfig, pause: Tick) -> Round {
 }
 
 fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHistory>) -> LiveViewModel {
-    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, REFUSED);
+    let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, &REFUSED);
+
+    // A live run shows the heartbeats, which reset the election timers.
+    let recording = Rc::new(Narrated::new(trace.clone()));
+    let hops = message_hops(&*recording, Notation::counting_from(0));
     let panel = Panel {
-        hops: message_hops(&*trace, message_glyph),
+        hops: hops.filter(|hop| !hop.is_routine || hop.glyph == MessageGlyph::Heartbeat).collect(),
         servers: history.server_views(),
         leader: history.leader(),
         requests,
@@ -170,7 +170,6 @@ fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHi
         lab_data: LabData::new(history.clone()),
         ..Panel::default()
     };
-    let traces = vec![trace.clone() as AnyTrace];
     let bands = leader_bands(&trace);
     LiveViewModel {
         results,
@@ -178,7 +177,7 @@ fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHi
         explain: explain_from_facts(facts, Names::LETTERS, ops, move |result| {
             narration::success(result, &trace.operations[result.op], &history)
         }),
-        ..LiveViewModel::new(vec![panel], Vec::new(), traces)
+        ..LiveViewModel::new(vec![panel], Vec::new(), vec![recording])
     }
 }
 
@@ -201,26 +200,6 @@ fn leader_bands(trace: &Trace<Raft>) -> Vec<Band> {
     }
     bands.extend(led_until.map(|until| gap(until, None)));
     bands
-}
-
-/// Returns the glyph for a message between servers, and whether the message is part of a write. AppendEntries shows the
-/// term of its last entry, as the logs do.
-fn message_glyph(message: &Message) -> Option<(MessageGlyph, bool)> {
-    Some(match message {
-        Message::AppendEntries { entries, .. } => match entries.last() {
-            Some(entry) => {
-                (MessageGlyph::Value(ValueCard { value: entry.term.into(), style: ValueStyle::Uncommitted }), true)
-            }
-            None => (MessageGlyph::Heartbeat, true),
-        },
-        Message::AppendEntriesReply { reply: AppendResult::Stored, .. } => (MessageGlyph::Ack, true),
-        Message::AppendEntriesReply { reply: AppendResult::Refused, .. } => (MessageGlyph::Nack, true),
-        Message::AppendEntriesReply { reply: AppendResult::Heartbeat, .. } => return None,
-        Message::Forward(_) | Message::PreVote { .. } | Message::RequestVote { .. } => (MessageGlyph::Request, false),
-        Message::PreVoteReply { is_yes, .. } | Message::RequestVoteReply { is_yes, .. } => {
-            (if *is_yes { MessageGlyph::Ack } else { MessageGlyph::Nack }, false)
-        }
-    })
 }
 
 /// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.

@@ -44,8 +44,12 @@ pub fn search_spec(config: &RaftConfig, property: Property) -> SearchSpec<Raft> 
 /// Simulates the configuration and checks its guarantees, including the absence of a split brain.
 pub fn experiment(config: &RaftConfig) -> Experiment {
     let experiment = Experiment::simulate(&config.protocol(), &config.setup(), config.servers);
-    experiment.verdicts_with(|| vec![one_leader::check(&*experiment.recording)]);
+    check(&experiment);
     experiment
+}
+
+fn check(experiment: &Experiment) {
+    experiment.verdicts_with(|| vec![one_leader::check(&*experiment.recording)]);
 }
 
 impl ElectionStats {

@@ -1,10 +1,10 @@
 //! A run that has reached a limit takes no more presses, names that limit, and keeps a link that opens.
 
-use faultline_viz::playback::Place;
 use faultline_lab_tests::live::act_at;
 use faultline_lab_tests::run_limits::{assert_caption, open_live};
 use faultline_model::sim::scenario::AT_MAX;
 use faultline_viz::cluster::actions::UserActionKind;
+use faultline_viz::playback::Place;
 
 use crate::LeaderConfig;
 

@@ -41,7 +41,7 @@ pub fn view(playable: &Playable, frame: &StoreFrame, layout: &StoreLayout, at: T
         let route = layout.route(request.client, node);
         let travelled = distance_from_client(layout, request, hop, node, at);
 
-        let glyph = message_glyph(glyph_of(hop, frame), point_along(&route, travelled), GLYPH_SCALE);
+        let glyph = message_glyph(&glyph_of(hop, frame), point_along(&route, travelled), GLYPH_SCALE);
         trails.push(trail(key, request.client, hop, &route, travelled));
         glyphs.push(html! { <g {key}>{ glyph }</g> });
     }
@@ -89,7 +89,7 @@ fn glyph_of(hop: &Hop, frame: &StoreFrame) -> MessageGlyph {
     match hop.value {
         Some(value) => {
             let style = if value < frame.saved { ValueStyle::Stale } else { ValueStyle::Latest };
-            MessageGlyph::Value(ValueCard { value, style })
+            MessageGlyph::Value(ValueCard::new(value, style))
         }
         None if hop.is_reply => MessageGlyph::Ack,
         None => MessageGlyph::Request,
@@ -113,10 +113,10 @@ fn delayed(playable: &Playable, layout: &StoreLayout, at: Tick) -> Option<Html> 
     }
 
     let (x, y) = layout.coordinator(0);
-    let card = ValueCard { value: write.value, style: ValueStyle::Uncommitted };
+    let card = ValueCard::new(write.value, ValueStyle::Uncommitted);
     Some(html! {
         <g>
-            { message_glyph(MessageGlyph::Value(card), (x, y), GLYPH_SCALE) }
+            { message_glyph(&MessageGlyph::Value(card), (x, y), GLYPH_SCALE) }
             { legible_text("start held-up", (x + 16.0, y), layout.metrics.font, "delayed") }
         </g>
     })

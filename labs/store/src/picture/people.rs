@@ -76,7 +76,7 @@ fn bubble_content(client: Client, &Bubble { value, result, counted, .. }: &Bubbl
     let Rect { centre: (x, y), size: (_, height) } = place;
     let font = height * 0.28 + 4.5;
     let words_x = x + font * 0.6;
-    let value_card = |style| card((x + font * 1.75, y), ValueCard { value, style }, font * 1.6);
+    let value_card = |style| card((x + font * 1.75, y), &ValueCard::new(value, style), font * 1.6);
 
     match result {
         None if client == Client::Writer => {

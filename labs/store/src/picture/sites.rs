@@ -198,7 +198,7 @@ fn node_box(frame: &StoreFrame, node: &NodeBox, data_gb: Option<u32>) -> Html {
         Some(stored_amount(strings::stored_gb(cluster, node.id, gb), node.rect, font * 0.75))
     } else {
         let size = (height - 8.0).max(17.0).min((width * 0.4).max(21.0));
-        value.map(|value| card(state_at, ValueCard { value, style: value_style(value, frame.saved) }, size))
+        value.map(|value| card(state_at, &ValueCard::new(value, value_style(value, frame.saved)), size))
     };
 
     let name = strings::short_name(cluster.topology().name(node.id));

@@ -161,10 +161,6 @@ impl StoreConfig {
 }
 
 impl Rerun for StoreConfig {
-    fn is_live(&self) -> bool {
-        true
-    }
-
     fn faults(&self, _: Names) -> Vec<Fault> {
         let topology = self.scenario.final_topology();
         sources(&self.scenario).into_iter().map(|source| self.fault(source, &topology)).collect()

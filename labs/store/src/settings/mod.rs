@@ -5,9 +5,9 @@
 
 pub mod query;
 
-use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::fingerprint_field;
 use faultline_lab_kit::page_state::Mode;
+use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{Config, Control, Setting, SettingValue, row, state_row};
 use faultline_model::partitioning::store::formulas::PartAvailability;
 use faultline_model::partitioning::store::{
@@ -117,6 +117,10 @@ impl Config for StoreConfig {
     ];
 
     fingerprint_field!(trace);
+
+    fn is_live(&self) -> bool {
+        true
+    }
 
     /// A change of the design starts a new run from the state at the playhead.
     fn timing(&self, key: &str) -> Timing {

@@ -83,7 +83,9 @@ pub fn StoreLab() -> Html {
     let reveal = Reveal::new(mode, session.config.awaits_test(mode));
     let score = memo((epoch.cluster.clone(), session.config.parts, epoch.key, reveal), scorecard);
     let player = page.player(playable.clone());
-    let controls = use_memo(MemoKey::new((current.memo_key(), page.exhibit.is_some())), |memo_key| controls(&current).memoised(memo_key));
+    let controls = use_memo(MemoKey::new((current.memo_key(), page.exhibit.is_some())), |memo_key| {
+        controls(&current).memoised(memo_key)
+    });
 
     let props = StoreTabProps {
         session: session.clone(),

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use faultline_viz::playback::Place;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::cues::use_has_moved;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, scene};
 use faultline_model::partitioning::store::{Client, Scenario};
 use faultline_model::units::tick::Tick;
+use faultline_viz::playback::Place;
 use faultline_viz::playback::{PlaySegment, Playhead, use_timeline};
 use yew::prelude::*;
 

@@ -73,7 +73,7 @@ fn lost_at(hop: &Hop) -> Tick {
 }
 
 fn value_card(value: i64, newest: i64) -> ValueCard {
-    ValueCard { value, style: if value < newest { ValueStyle::Stale } else { ValueStyle::Latest } }
+    ValueCard::new(value, if value < newest { ValueStyle::Stale } else { ValueStyle::Latest })
 }
 
 fn message_hop(run: &DemoRun, hop: &Hop) -> MessageHop {
@@ -83,27 +83,14 @@ fn message_hop(run: &DemoRun, hop: &Hop) -> MessageHop {
         MessageKind::Write(value) => (client, server, MessageGlyph::Value(value_card(value, value))),
         MessageKind::Read => (client, server, MessageGlyph::Request),
         MessageKind::Ack => (server, client, MessageGlyph::Ack),
-        MessageKind::Reply(value) => (server, client, MessageGlyph::Value(value_card(value, run.newest(hop.sent)))),
+        MessageKind::Reply(value) => (server, client, MessageGlyph::Reply(value_card(value, run.newest(hop.sent)))),
     };
-    let is_write = hop.client == Client::Ana;
-    MessageHop {
-        from,
-        to,
-        sent: hop.sent,
-        due: hop.arrives,
-        lost: None,
-        glyph,
-        is_write,
-        is_used: false,
-        moot_from: None,
-    }
+    MessageHop::new(from, to, [hop.sent, hop.arrives], glyph)
 }
 
 fn snapshot(run: &DemoRun, layout: &ClusterLayout, at: Tick) -> ClusterSnapshot {
-    let server = |server| ServerView {
-        cards: vec![Some(value_card(run.value(server, at), run.newest(at)))],
-        ..ServerView::default()
-    };
+    let server =
+        |server| ServerView { cards: vec![value_card(run.value(server, at), run.newest(at))], ..ServerView::default() };
     let is_cut = run.settings.is_partitioned && at >= DemoSettings::PARTITION_AT;
     ClusterSnapshot {
         servers: (0..SERVERS).map(server).collect(),
@@ -134,7 +121,7 @@ fn speeches(run: &DemoRun, at: Tick) -> [Speech; 2] {
     };
     let ben = match run.read_result.filter(|(returned, _)| *returned <= at) {
         Some((_, value)) if run.is_stale() => Speech {
-            second_line: SecondLine::ShouldBe(written),
+            second_line: SecondLine::ShouldBe(written.to_string()),
             ..Speech::with_value("Got", value, ValueStyle::Stale, Expression::Bad)
         },
         Some((_, value)) => Speech::with_value("Got", value, ValueStyle::Latest, Expression::Good),
@@ -163,7 +150,7 @@ fn lost_write(link: &LinkCurve, hop: &Hop, is_narrow: bool, at: Tick) -> Html {
     let (dx, dy, size) = if is_narrow { (70.0, 32.0, 22.0) } else { (90.0, 38.0, 26.0) };
     html! {
         <g class="lost" transform={translate((x + dx * fallen, y + dy * fallen))}>
-            { card((0.0, 0.0), value_card(value, value), size) }
+            { card((0.0, 0.0), &value_card(value, value), size) }
             <text y={coord(size * 1.1)} font-size="14">{ "lost" }</text>
         </g>
     }

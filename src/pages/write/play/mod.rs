@@ -5,7 +5,6 @@
 
 use std::rc::Rc;
 
-use faultline_viz::playback::Place;
 use faultline_model::sim::run_file::RecordedRun;
 use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
@@ -17,9 +16,9 @@ use faultline_platform::route::{CLI_RUN, Route};
 use faultline_platform::{browser, embed};
 use faultline_ui::notice::query_warnings;
 use faultline_ui::widgets::{dynamic_text, error_message, placeholder};
-use faultline_viz::cluster::recorded::RecordedCluster;
-use faultline_viz::cluster::recorded::view::RecordedView;
+use faultline_viz::cluster::view_model::ClusterRun;
 use faultline_viz::event_log::event_log;
+use faultline_viz::playback::Place;
 use faultline_viz::playback::controls::{caption, playback_controls};
 use faultline_viz::playback::trace_index::TraceIndex;
 use faultline_viz::playback::use_playhead;
@@ -27,6 +26,7 @@ use web_sys::{Blob, File, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::picture::{RunPicture, view_model};
 use super::results::challenge_nav;
 use super::storage::load_all;
 
@@ -45,12 +45,15 @@ struct OpenedRun {
     name: Rc<str>,
     run: Rc<RecordedRun>,
     trace_index: Rc<TraceIndex>,
+    picture: ClusterRun,
 }
 
 impl OpenedRun {
     fn new(name: &str, run: RecordedRun) -> OpenedRun {
         let run = Rc::new(run);
-        OpenedRun { name: name.into(), trace_index: TraceIndex::new(run.clone()), run }
+        let trace_index = TraceIndex::new(run.clone());
+        let picture = view_model(&trace_index, run.stored_changes(), &run.violating_ops);
+        OpenedRun { name: name.into(), run, trace_index, picture }
     }
 
     fn example() -> OpenedRun {
@@ -61,15 +64,6 @@ impl OpenedRun {
     fn last_answer(&self) -> Tick {
         let answers = self.run.operations().iter().filter_map(|operation| operation.returned);
         answers.max().unwrap_or(self.run.end())
-    }
-
-    fn cluster(&self) -> RecordedCluster {
-        let run = self.run.clone();
-        let holdings_at = move |at| {
-            let holdings = |replica| run.stored_at(replica, at).iter().cloned().map(Into::into).collect();
-            (0..run.n_replicas()).map(holdings).collect()
-        };
-        RecordedCluster::new(self.trace_index.clone(), Rc::new(holdings_at), &self.run.violating_ops)
     }
 }
 
@@ -146,7 +140,8 @@ pub fn PlayPage() -> Html {
             </p>
             { if error_text.is_empty() { placeholder() } else { error_message((*error_text).clone()) } }
             <h2>{ dynamic_text(format!("What happens in {}", run.name)) }</h2>
-            <RecordedView cluster={run.cluster()} playhead={playhead.clone()} label="The servers of the run" />
+            <RunPicture index={run.trace_index.clone()} run={run.picture.clone()} playhead={playhead.clone()}
+                label="The servers of the run" />
             { caption(&playhead, &run.trace_index) }
             { playback_controls(&playhead, std::slice::from_ref(&run.trace_index)) }
             { verdicts(&run.run) }

@@ -3,10 +3,10 @@
 use faultline_platform::format::{join_words, rounded_ms};
 
 use super::SystemState;
-use crate::cluster::draw::{Utterance, participant_name};
+use crate::cluster::draw::participant_name;
 use crate::cluster::instant::UNKNOWN;
 use crate::cluster::labels::{REFUSAL, TIMEOUT};
-use crate::cluster::view_model::{Participant, SecondLine};
+use crate::cluster::view_model::{Participant, SecondLine, Speech};
 use crate::description::value_in_words;
 
 impl SystemState<'_> {
@@ -20,8 +20,8 @@ impl SystemState<'_> {
             {
                 sentences.push(format!("{name} uses {}.", self.name(server)));
             }
-            let utterance = self.frame.utterances.get(usize::from(client));
-            sentences.extend(utterance.and_then(|utterance| describe_utterance(name, utterance)));
+            let speech = self.frame.speeches.get(usize::from(client));
+            sentences.extend(speech.and_then(|speech| describe_speech(name, speech)));
         }
         sentences
     }
@@ -34,21 +34,20 @@ impl SystemState<'_> {
 }
 
 /// Turns a speech bubble into a sentence about its speaker. Returns `None` if there is no bubble.
-fn describe_utterance(name: &str, Utterance { speech, values, note }: &Utterance) -> Option<String> {
-    let action = predicate(speech.text, !values.is_empty())?;
-    let counted = speech.cards.iter().flatten().map(|card| card.value.to_string());
-    let values: Vec<String> = counted.chain(values.iter().map(|card| value_in_words(&card.text))).collect();
+fn describe_speech(name: &str, speech: &Speech) -> Option<String> {
+    let action = predicate(speech.text, !speech.cards.is_empty())?;
+    let values: Vec<String> = speech.cards.iter().map(|card| value_in_words(&card.text)).collect();
     let mut sentence = format!("{name} {action} {}", join_words(&values, "and")).trim_end().to_owned();
 
-    match speech.second_line {
-        SecondLine::ShouldBe(value) => sentence += &format!(" instead of {value}"),
-        SecondLine::After(value) => sentence += &format!(" after {value} had been read"),
+    match &speech.second_line {
+        SecondLine::ShouldBe(value) => sentence += &format!(" instead of {}", value_in_words(value)),
+        SecondLine::After(value) => sentence += &format!(" after {} had been read", value_in_words(value)),
         SecondLine::Progress { n_answered, n_needed, .. } => {
             sentence += &format!(", with {n_answered} of {n_needed} answers");
         }
         SecondLine::Took(time) => sentence += &format!(" after {}", rounded_ms(time.0 as f64, 0)),
-        SecondLine::None if note.is_empty() => {}
-        SecondLine::None => sentence += &format!(" ({})", note.replace('=', " was ")),
+        SecondLine::None => {}
+        SecondLine::Note(note) => sentence += &format!(" ({note})"),
     }
 
     // The verb has already named a timeout or a refusal.
@@ -70,7 +69,6 @@ fn predicate(words: &str, has_values: bool) -> Option<String> {
         "Withdraw" | "I want" => "is withdrawing",
         "Refused" => "was refused",
         "Declined" => "was declined",
-        "Failed" => "had a request fail",
         past_tense => return Some(past_tense.to_ascii_lowercase()),
     };
     Some(predicate.to_owned())

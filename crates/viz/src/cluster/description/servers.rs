@@ -4,7 +4,7 @@ use faultline_platform::format::join_words;
 
 use super::SystemState;
 use crate::cluster::layout::PictureStyle;
-use crate::cluster::view_model::{ServerView, TextCard, ValueStyle};
+use crate::cluster::view_model::{ServerView, ValueCard, ValueStyle};
 use crate::description::{Predicate, grouped_sentences, holding, value_in_words};
 
 /// The most entries that are read from the end of a log.
@@ -30,14 +30,12 @@ impl SystemState<'_> {
         let name = self.name(server);
         match self.frame.snapshot.servers.get(usize::from(server)) {
             Some(view) if !view.is_down && !view.notes.is_empty() => format!("{name} ({})", view.notes.join(", ")),
-            // The general layout has no notes, and marks its leader with a halo.
-            Some(view) if !view.is_down && view.is_leader && !view.values.is_empty() => format!("{name} (leader)"),
             _ => name.to_owned(),
         }
     }
 
     fn predicate(&self, server: &ServerView) -> Predicate {
-        let slots = slots(server);
+        let slots = &server.cards;
         let values: Vec<String> = slots.iter().filter(|card| !card.is_gap()).map(card_in_words).collect();
         if self.frame.layout.style != PictureStyle::Logs {
             let values = if values.is_empty() { "nothing".to_owned() } else { join_words(&values, "and") };
@@ -47,23 +45,18 @@ impl SystemState<'_> {
             [] => "an empty log".to_owned(),
             entries => format!("a log that ends with {}", join_words(entries, "and")),
         };
-        let gaps = if self.lacks_entries(&slots) { ", without entries that another server has" } else { "" };
+        let gaps = if self.lacks_entries(slots) { ", without entries that another server has" } else { "" };
         holding(&(log + gaps), server.is_down)
     }
 
-    fn lacks_entries(&self, log: &[TextCard]) -> bool {
+    fn lacks_entries(&self, log: &[ValueCard]) -> bool {
         let has_more =
-            |other: Vec<TextCard>| log.iter().zip(&other).any(|(own, other)| own.is_gap() && !other.is_gap());
-        self.frame.snapshot.servers.iter().map(slots).any(has_more)
+            |other: &ServerView| log.iter().zip(&other.cards).any(|(own, other)| own.is_gap() && !other.is_gap());
+        self.frame.snapshot.servers.iter().any(has_more)
     }
 }
 
-fn slots(server: &ServerView) -> Vec<TextCard> {
-    let counted = server.cards.iter().map(|card| card.map_or_else(TextCard::gap, TextCard::from));
-    counted.chain(server.values.iter().cloned()).collect()
-}
-
-fn card_in_words(card: &TextCard) -> String {
+fn card_in_words(card: &ValueCard) -> String {
     let value = value_in_words(&card.text);
     let value = match card.style {
         ValueStyle::Stale => format!("the old {}", value.trim_start_matches("the ")),

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{shorten, text_width, value_class};
-use crate::cluster::view_model::TextCard;
+use crate::cluster::view_model::ValueCard;
 use crate::shapes::{LEGIBLE_FONT_SIZE, Rect, centred_rect, centred_text, text};
 
 const GAP: f64 = 3.0;
@@ -14,7 +14,7 @@ const CAPTION_HEIGHT: f64 = 13.0;
 const SIDE_MIN: f64 = 15.0;
 
 /// Returns a card's lines. A set has one item on each, as far as `height` allows.
-fn lines(card: &TextCard, height: f64) -> Vec<String> {
+fn lines(card: &ValueCard, height: f64) -> Vec<String> {
     let set = card.text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}'));
     let Some(set) = set.filter(|set| !set.is_empty()) else { return vec![card.text.clone()] };
     let items: Vec<&str> = set.split(", ").collect();
@@ -27,14 +27,14 @@ fn widest(lines: &[String], font_size: f64) -> f64 {
 }
 
 /// Returns the width that each of these cards needs, with its gap, in a row of this height.
-pub fn pitch(cards: &[TextCard], height: f64, side: f64) -> f64 {
+pub fn pitch(cards: &[ValueCard], height: f64, side: f64) -> f64 {
     let width = |card| widest(&lines(card, height), LEGIBLE_FONT_SIZE) + PADDING;
     cards.iter().map(width).fold(side, f64::max) + GAP
 }
 
 /// Renders cards around the centre of `area`: side by side if they fit, and otherwise in rows. A number is at most
 /// `side_max` high. Cards for which there is no room are counted.
-pub fn card_grid(cards: &[TextCard], area: Rect, side_max: f64) -> Html {
+pub fn card_grid(cards: &[ValueCard], area: Rect, side_max: f64) -> Html {
     let (width, height) = area.size;
     let n_columns = (((width + GAP) / pitch(cards, height, SIDE_MIN)) as usize).min(cards.len()).max(1);
     let n_rows = cards.len().div_ceil(n_columns).min((height / SIDE_MIN) as usize).max(1);
@@ -58,7 +58,7 @@ pub fn card_grid(cards: &[TextCard], area: Rect, side_max: f64) -> Html {
 }
 
 /// Renders a card in the middle of a cell, with its caption if that fits too.
-pub fn fitted_card(card: &TextCard, cell: Rect, side_max: f64) -> Html {
+pub fn fitted_card(card: &ValueCard, cell: Rect, side_max: f64) -> Html {
     let lines = lines(card, cell.size.1);
     let text_height = LINE_HEIGHT * lines.len() as f64 + 4.0;
     let has_caption = !card.caption.is_empty() && cell.size.1 >= text_height + CAPTION_HEIGHT;
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn a_cart_lists_an_item_on_each_line_that_fits() {
-        let cart = TextCard::new("{bread, eggs, milk}", ValueStyle::Latest);
+        let cart = ValueCard::new("{bread, eggs, milk}", ValueStyle::Latest);
         assert_eq!(lines(&cart, 40.0), ["bread", "eggs", "milk"]);
         assert_eq!(lines(&cart, 28.0), ["bread, eggs", "milk"]);
     }

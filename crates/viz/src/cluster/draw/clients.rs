@@ -9,42 +9,21 @@ use super::{participant_name, text_width};
 use crate::avatar::{self, PORTRAIT_RADIUS, face, portrait};
 use crate::cluster::layout::{Bubble, ClientSlot, ClusterLayout, RING_RADIUS};
 use crate::cluster::seats::HEAD_SCALE;
-use crate::cluster::view_model::{Expression, Participant, QuorumKind, SecondLine, Speech, TextCard};
+use crate::cluster::view_model::{Expression, Participant, QuorumKind, SecondLine, Speech, ValueCard};
 use crate::shapes::{LEGIBLE_FONT_SIZE, Point, Rect, centred_text, coord, text};
 
 /// The room between the middle of a ring's line and the client inside it, or its name outside.
 const RING_CLEARANCE: f64 = 5.0;
 
-/// A speech bubble, with what a finished run adds to it.
-#[derive(Debug, Clone, PartialEq, Default)]
-pub struct Utterance {
-    pub speech: Speech,
-    /// Values of any type, which follow the speech's own.
-    pub values: Vec<TextCard>,
-    /// A second line, such as `no majority`.
-    pub note: String,
-}
-
-impl From<Speech> for Utterance {
-    fn from(speech: Speech) -> Utterance {
-        Utterance { speech, ..Utterance::default() }
-    }
-}
-
 /// Renders the clients and their speech bubbles.
 pub fn clients(layout: &ClusterLayout, speeches: &[Speech]) -> Html {
-    clients_saying(layout, &speeches.iter().copied().map(Utterance::from).collect::<Vec<_>>())
-}
-
-/// Like [`clients`], for values of any type.
-pub fn clients_saying(layout: &ClusterLayout, utterances: &[Utterance]) -> Html {
     let name_size_min = layout.small_font().max(14.0);
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     let avatars = slots.map(|(client, slot)| {
-        let utterance = utterances.get(usize::from(client)).cloned().unwrap_or_default();
+        let speech = speeches.get(usize::from(client)).cloned().unwrap_or_default();
         let has_ring = layout.has_ring(&slot);
         let seat = Seat { slot, has_ring, name_size_min, max_y: layout.size.1 };
-        memo((client, seat, utterance), |(client, seat, utterance)| client_avatar(*client, *seat, utterance))
+        memo((client, seat, speech), |(client, seat, speech)| client_avatar(*client, *seat, speech))
     });
     html! { <g>{ for avatars }</g> }
 }
@@ -59,9 +38,8 @@ struct Seat {
     max_y: f64,
 }
 
-fn client_avatar(client: u8, seat: Seat, utterance: &Utterance) -> Html {
+fn client_avatar(client: u8, seat: Seat, speech: &Speech) -> Html {
     let slot = seat.slot;
-    let speech = utterance.speech;
     let expression = match speech.expression {
         Expression::Calm => avatar::Expression::Calm,
         Expression::Good => avatar::Expression::Good,
@@ -88,7 +66,7 @@ fn client_avatar(client: u8, seat: Seat, utterance: &Utterance) -> Html {
             if speech.text.is_empty() {
                 <g></g>
             } else {
-                { bubble(slot.bubble, utterance, expression_class) }
+                { bubble(slot.bubble, speech, expression_class) }
             }
         </g>
     }
@@ -115,23 +93,26 @@ fn name_position(Seat { slot, has_ring, max_y, .. }: Seat, name_size: f64) -> Po
 
 /// Renders a speech bubble: text, value cards and a second line. Its size is fixed to avoid layout shifts, so cards
 /// that do not fit beside the text take the place of the second line.
-fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expression_class: &'static str) -> Html {
+fn bubble(bubble: Bubble, speech: &Speech, expression_class: &'static str) -> Html {
     let Bubble { corner: (left, top), size: (width, height), font_size, tail } = bubble;
-    let counted = speech.cards.iter().flatten().map(|card| TextCard::from(*card));
-    let cards: Vec<TextCard> = counted.chain(values.iter().cloned()).collect();
-    let mut second = match speech.second_line {
-        SecondLine::None => note.clone(),
+    let cards = &speech.cards;
+    let mut second = match &speech.second_line {
+        SecondLine::None => String::new(),
+        SecondLine::Note(note) => note.clone(),
         SecondLine::ShouldBe(value) => format!("should be {value}"),
         SecondLine::After(value) => format!("after {value}"),
-        SecondLine::Progress { kind, n_answered, n_needed } => progress_line(kind, n_answered, n_needed, width),
+        SecondLine::Progress { kind, n_answered, n_needed } => progress_line(*kind, *n_answered, *n_needed, width),
         SecondLine::Took(time) => format!("after {}", rounded_ms(time.0 as f64, 0)),
     };
+    if text_width(&second, LEGIBLE_FONT_SIZE) > width {
+        second.clear();
+    }
     let is_progress = matches!(speech.second_line, SecondLine::Progress { .. });
 
     let second_size = (font_size * 0.85).min((width - 8.0) / text_width(&second, 1.0)).max(LEGIBLE_FONT_SIZE);
     let second_at = (left + width / 2.0, top + height - second_size * 0.42);
     let row_height = height - 6.0 - if second.is_empty() { 0.0 } else { second_size + 2.0 };
-    let first = FirstLine::new(bubble, speech.text, &cards, row_height);
+    let first = FirstLine::new(bubble, speech.text, cards, row_height);
     if first.is_wrapped {
         second.clear();
     }
@@ -140,7 +121,7 @@ fn bubble(bubble: Bubble, Utterance { speech, values, note }: &Utterance, expres
         <g class={classes!("bubble", expression_class)}>
             <path class="skin" d={bubble_path(bubble.corner, bubble.size, tail)} />
             { centred_text("", first.word_at, first.word_size, speech.text) }
-            <g>{ for first.card_area.map(|area| card_grid(&cards, area, first.card_side)) }</g>
+            <g>{ for first.card_area.map(|area| card_grid(cards, area, first.card_side)) }</g>
             { text(if is_progress { "progress" } else { "second" }, second_at, second_size, second) }
         </g>
     }
@@ -168,7 +149,7 @@ struct FirstLine {
 }
 
 impl FirstLine {
-    fn new(bubble: Bubble, word: &str, cards: &[TextCard], row_height: f64) -> FirstLine {
+    fn new(bubble: Bubble, word: &str, cards: &[ValueCard], row_height: f64) -> FirstLine {
         let Bubble { corner: (left, top), size: (width, height), font_size, .. } = bubble;
         let x = left + width / 2.0;
         let y = top + 3.5 + row_height / 2.0;

@@ -16,10 +16,10 @@ mod topology;
 use yew::prelude::*;
 
 pub use self::cards::card_grid;
-pub use self::clients::{Utterance, clients, clients_saying};
-pub use self::messages::{message_glyph, message_position, messages, messages_where, trail};
+pub use self::clients::clients;
+pub use self::messages::{LINGER, message_glyph, message_position, messages, messages_where};
 pub use self::rings::{ring, rings};
-pub use self::servers::{hatching, quorum_tag, value_area};
+pub use self::servers::{hatching, quorum_tag};
 pub use self::topology::topology;
 use super::view_model::{Participant, ValueCard, ValueStyle};
 use crate::shapes::{LEGIBLE_FONT_SIZE, Point, coord, rect, translate};
@@ -88,11 +88,13 @@ pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) ->
     }
 }
 
-/// Renders a value card.
-pub fn card(at: Point, card: ValueCard, size: f64) -> Html {
-    let text = card.value.to_string();
-    let width = size.max(text_width(&text, LEGIBLE_FONT_SIZE) + 6.0);
-    text_card(at, &text, value_class(card.style), (width, size))
+/// Renders a value card that is `size` high. A number is square unless it is long.
+pub fn card(at: Point, card: &ValueCard, size: f64) -> Html {
+    let width = match card.number() {
+        Some(_) => size.max(text_width(&card.text, LEGIBLE_FONT_SIZE) + 6.0),
+        None => 3.5 * size,
+    };
+    text_card(at, &card.text, value_class(card.style), (width, size))
 }
 
 /// Estimates the width of a line of text.

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::cards::{card_grid, fitted_card, pitch};
 use super::{crack, text_width};
 use crate::cluster::layout::{ClusterLayout, PictureStyle};
-use crate::cluster::view_model::{ServerView, TextCard};
+use crate::cluster::view_model::{ServerView, ValueCard};
 use crate::shapes::{LEGIBLE_FONT_SIZE, Rect, centred_rect, centred_text};
 
 /// A lower box of a column has its note inside, because there is no room above it.
@@ -14,10 +14,9 @@ const NOTE_ABOVE_FROM: f64 = 30.0;
 const HEADER_HEIGHT: f64 = 26.0;
 
 pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
-    let counted = server.cards.iter().map(|card| card.map_or_else(TextCard::gap, TextCard::from));
-    let mut cards: Vec<TextCard> = counted.chain(server.values.iter().cloned()).collect();
+    let mut cards = server.cards.clone();
     if cards.is_empty() {
-        cards.push(TextCard::gap());
+        cards.push(ValueCard::gap());
     }
     match layout.style {
         PictureStyle::Logs => name_above_log(name, server, &cards, rect),
@@ -27,7 +26,7 @@ pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &Cl
 }
 
 /// Renders a server's name, its values and a note, from top to bottom. Both ends have room for a quorum badge.
-fn name_above_values(name: &'static str, server: &ServerView, cards: &[TextCard], rect: Rect) -> Html {
+fn name_above_values(name: &'static str, server: &ServerView, cards: &[ValueCard], rect: Rect) -> Html {
     let Rect { centre: (x, y), size: (width, height) } = rect;
     let font_size = (height * 0.24).min(width * 0.7);
 
@@ -56,7 +55,7 @@ fn name_above_values(name: &'static str, server: &ServerView, cards: &[TextCard]
 fn name_beside_values(
     name: &'static str,
     server: &ServerView,
-    cards: &[TextCard],
+    cards: &[ValueCard],
     rect: Rect,
     has_badges: bool,
 ) -> Html {
@@ -79,7 +78,7 @@ fn name_beside_values(
     let note = if is_note_inside {
         centred_text("note", (cards_right + 2.0, y + 2.0), LEGIBLE_FONT_SIZE, note)
     } else {
-        note_pill(note, rect)
+        note_pill(note, rect, LEGIBLE_FONT_SIZE)
     };
 
     html! {
@@ -93,16 +92,16 @@ fn name_beside_values(
 }
 
 /// Renders a note on the upper edge of a box.
-fn note_pill(note: String, server: Rect) -> Html {
+pub fn note_pill(note: String, server: Rect, font_size: f64) -> Html {
     if note.is_empty() {
         return html! { <g></g> };
     }
-    let pill = Rect::new((server.centre.0, server.top() - 5.0), (text_width(&note, LEGIBLE_FONT_SIZE) + 12.0, 16.0));
-    html! { <g class="note-pill">{ centred_rect("", pill, 8.0) }{ centred_text("", pill.centre, LEGIBLE_FONT_SIZE, note) }</g> }
+    let pill = Rect::new((server.centre.0, server.top() - 5.0), (text_width(&note, font_size) + 12.0, font_size + 4.0));
+    html! { <g class="note-pill">{ centred_rect("", pill, 8.0) }{ centred_text("", pill.centre, font_size, note) }</g> }
 }
 
 /// Renders the newest entries of a log. The first note is the server's role, which stands beside its name if it fits.
-fn name_above_log(name: &'static str, server: &ServerView, log: &[TextCard], rect: Rect) -> Html {
+fn name_above_log(name: &'static str, server: &ServerView, log: &[ValueCard], rect: Rect) -> Html {
     let header_y = rect.top() + 16.0;
     let mut notes = if server.is_down { Vec::new() } else { server.notes.clone() };
     let has_room = notes.first().is_some_and(|role| text_width(role, LEGIBLE_FONT_SIZE) <= rect.size.0 - 24.0);
@@ -111,7 +110,7 @@ fn name_above_log(name: &'static str, server: &ServerView, log: &[TextCard], rec
     let side = height.min(rect.size.0 / 3.0);
     let room = rect.size.0 - 10.0;
     let pitch = (pitch(log, height, side) + 2.0).min(room);
-    let entry = |(nth, card): (usize, &TextCard)| {
+    let entry = |(nth, card): (usize, &ValueCard)| {
         let centre = (rect.left() + 5.0 + pitch * (nth as f64 + 0.5), rect.top() + HEADER_HEIGHT + 1.0 + height / 2.0);
         fitted_card(card, Rect::new(centre, (pitch - 5.0, height)), side)
     };
@@ -122,15 +121,15 @@ fn name_above_log(name: &'static str, server: &ServerView, log: &[TextCard], rec
             { centred_text(role_class, (rect.left() + 21.0, header_y), LEGIBLE_FONT_SIZE, role) }
             <g class="held">{ for last_slots(log, (room / pitch) as usize).iter().enumerate().map(entry) }</g>
             <g>{ for server.is_down.then(|| crack((rect.right() - 2.0, rect.centre.1), 0.8, 0.0)) }</g>
-            { note_pill(notes.join(" · "), rect) }
+            { note_pill(notes.join(" · "), rect, LEGIBLE_FONT_SIZE) }
         </>
     }
 }
 
 /// Returns the last `n` slots of a log. If they are all gaps, the first shows the server's newest entry.
-fn last_slots(slots: &[TextCard], n: usize) -> Vec<TextCard> {
+fn last_slots(slots: &[ValueCard], n: usize) -> Vec<ValueCard> {
     let mut last = slots[slots.len().saturating_sub(n.max(1))..].to_vec();
-    if last.iter().all(TextCard::is_gap)
+    if last.iter().all(ValueCard::is_gap)
         && let Some(newest) = slots.iter().rfind(|slot| !slot.is_gap())
     {
         last[0] = newest.clone();
@@ -146,7 +145,7 @@ mod tests {
     #[test]
     fn a_shortened_log_keeps_its_newest_entry() {
         let log =
-            |texts: &[&str]| texts.iter().map(|text| TextCard::new(text, ValueStyle::Committed)).collect::<Vec<_>>();
+            |texts: &[&str]| texts.iter().map(|text| ValueCard::new(text, ValueStyle::Committed)).collect::<Vec<_>>();
         assert_eq!(last_slots(&log(&["1", "2", "3", ""]), 2), log(&["3", ""]));
         assert_eq!(last_slots(&log(&["1", "2", "", ""]), 2), log(&["2", ""]));
     }

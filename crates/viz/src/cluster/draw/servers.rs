@@ -2,15 +2,17 @@
 
 use yew::prelude::*;
 
-use super::{card, crack, pixel_servers};
+use super::{card_grid, crack, pixel_servers};
 use crate::cluster::layout::{ClusterLayout, PictureStyle};
-use crate::cluster::view_model::{Membership, Participant, ServerView, ValueCard};
+use crate::cluster::view_model::{Membership, Participant, ServerView};
 use crate::shapes::{
     LEGIBLE_FONT_SIZE, Point, Rect, centred_rect, centred_text, circle, coord, server_box_with_overshoot, text,
 };
 
+const CARD_SIDE_MAX: f64 = 42.0;
+
 /// Returns the part of a server's box that neither its name nor its menu button covers.
-pub fn value_area(rect: Rect, is_narrow: bool) -> Rect {
+fn value_area(rect: Rect, is_narrow: bool) -> Rect {
     let (left, top) = if rect.is_flat() {
         (rect.size.0 * 0.36, 4.0)
     } else if is_small(rect) {
@@ -57,17 +59,6 @@ pub fn quorum_tag(class: &'static str, letter: &'static str, at: Point, radius: 
     }
 }
 
-/// Returns the lines shown next to a server's name. A wide box in the narrow layout fits only one, and a flat box none.
-fn notes(server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Vec<String> {
-    if rect.is_flat() && !server.cards.is_empty() {
-        return Vec::new();
-    }
-    if layout.is_narrow && rect.size.0 > 200.0 && server.notes.len() > 1 {
-        return vec![server.notes.join(" · ")];
-    }
-    server.notes.clone()
-}
-
 pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let name = layout.name(Participant::Server(index as u8));
     let contents = if layout.is_in_pixels() { pixel_servers::contents } else { free_contents };
@@ -86,19 +77,17 @@ pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &Cluste
 
 /// Renders the name, notes and values of a server in a picture that is scaled to fit.
 fn free_contents(name: &'static str, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
-    let notes = if server.is_down { Vec::new() } else { notes(server, rect, layout) };
-    let lines = notes.iter().enumerate().map(|(nth, line)| note_line(line, nth, server.is_leader, rect, layout));
-
+    let note = if server.is_down { String::new() } else { server.notes.join(" · ") };
     let font_size = name_size(rect, layout);
-    let name_at = name_position(rect, font_size, !notes.is_empty(), layout);
+    let name_at = name_position(rect, font_size, layout);
     let name_end = name_at.0 + font_size * 0.4;
 
     html! {
         <>
             { text("name", name_at, font_size, name) }
-            <g>{ for lines }</g>
-            <g class="held">{ stored_values(server, rect) }</g>
+            <g class="held">{ card_grid(&server.cards, value_area(rect, layout.is_narrow), CARD_SIDE_MAX) }</g>
             <g>{ for server.is_down.then(|| box_crack(rect, name_end)) }</g>
+            { pixel_servers::note_pill(note, rect, layout.small_font()) }
         </>
     }
 }
@@ -116,7 +105,7 @@ fn name_size(rect: Rect, layout: &ClusterLayout) -> f64 {
     }
 }
 
-fn name_position(rect: Rect, font_size: f64, has_notes: bool, layout: &ClusterLayout) -> Point {
+fn name_position(rect: Rect, font_size: f64, layout: &ClusterLayout) -> Point {
     let y = rect.centre.1;
     if rect.is_flat() {
         return (rect.left() + rect.size.0 * 0.22, y + font_size * 0.35);
@@ -126,15 +115,7 @@ fn name_position(rect: Rect, font_size: f64, has_notes: bool, layout: &ClusterLa
     }
 
     let inset = if layout.is_narrow { 17.0 } else { 32.0 };
-    (rect.left() + inset, y + font_size * if has_notes { 0.55 } else { 0.35 })
-}
-
-fn note_line(line: &str, nth: usize, is_leader: bool, rect: Rect, layout: &ClusterLayout) -> Html {
-    let is_tight = layout.is_narrow || rect.size.0 < 130.0;
-    let inset = if is_tight { 9.0 } else { 16.0 };
-    let size = if is_tight { 14.0 } else { 17.0 };
-    let class = if is_leader && nth == 0 { "note leads" } else { "note" };
-    text(class, (rect.left() + inset, rect.top() + size + 4.0 + nth as f64 * (size + 2.0)), size, line.to_owned())
+    (rect.left() + inset, y + font_size * 0.35)
 }
 
 /// Renders the crack in a crashed server: in the middle of a tall box, and otherwise to the right of its name.
@@ -161,36 +142,4 @@ pub fn hatching(rect: Rect) -> String {
         format!("M{}L{}", point(from), point(to))
     };
     (1..((width + height) / SPACING).ceil() as u32).map(line).collect()
-}
-
-/// Renders a server's data: one large value card, or two siblings.
-fn stored_values(server: &ServerView, rect: Rect) -> Html {
-    let cards: Vec<ValueCard> = server.cards.iter().copied().flatten().collect();
-    let Rect { centre: at, size: (space, _) } = card_square(rect);
-
-    match cards[..] {
-        [] => html! { <g></g> },
-        [only] => card(at, only, space),
-        [first, second, ..] => html! {
-            <>
-                { card((at.0 - space * 0.42, at.1), first, space * 0.78) }
-                { card((at.0 + space * 0.42, at.1), second, space * 0.78) }
-            </>
-        },
-    }
-}
-
-/// Returns the square for a server's value card, clear of the name and of the menu button.
-fn card_square(rect: Rect) -> Rect {
-    let Rect { centre: (x, y), size: (width, height) } = rect;
-    if rect.is_flat() {
-        let side = (height - 12.0).min(width * 0.48);
-        return Rect::new((rect.right() - 5.0 - side / 2.0, y), (side, side));
-    }
-    if is_small(rect) {
-        return Rect::new((x, y + 14.0), (40.0, 40.0));
-    }
-
-    let side = (height - 18.0).min(54.0).min(width * 0.4);
-    Rect::new(((x + width * 0.11).min(rect.right() - 26.0 - side / 2.0), y), (side, side))
 }

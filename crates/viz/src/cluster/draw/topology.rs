@@ -11,11 +11,14 @@ use super::crack;
 use super::servers::{quorum_tags, server_box};
 use crate::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle};
 use crate::cluster::snapshot::ClusterSnapshot;
-use crate::cluster::view_model::QuorumKind;
-use crate::shapes::{Point, Rect, bezier_point, centred_rect, centred_text, circle, coord, curve_path};
+use crate::cluster::view_model::{Participant, QuorumKind};
+use crate::shapes::{Point, Rect, bezier_point, centred_rect, centred_text, circle, coord, curve_path, text};
 
 /// With more links than this, links are drawn faintly and their cracks are small.
 const DENSE_FROM: usize = 20;
+
+/// The most links that get a note each.
+const NOTES_MAX: usize = 4;
 
 /// Two cracks cross if their middles are closer than this, before scaling.
 const CRACK_ROOM: f64 = 24.0;
@@ -63,8 +66,26 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
             <g>{ for layout.arms.iter().map(|rect| arm(*rect, layout)) }</g>
             <g>{ for ports }</g>
             <g>{ for (0..n_servers).map(|index| tagged_server(index, layout, snapshot)) }</g>
+            <g>{ one_way_notes(layout, snapshot) }</g>
         </g>
     }
+}
+
+/// Says which links are cut in one direction only. So many notes that they would cover each other become one.
+fn one_way_notes(layout: &ClusterLayout, snapshot: &ClusterSnapshot) -> Html {
+    let words = |(from, to): &(Participant, Participant)| format!("{} → {} cut", layout.name(*from), layout.name(*to));
+    if let [first, others @ ..] = &snapshot.one_way_cuts[..]
+        && others.len() >= NOTES_MAX
+    {
+        let words = format!("{}, and {} more", words(first), others.len());
+        return text("link-note start", (6.0, layout.size.1 - 5.0), layout.small_font(), words);
+    }
+
+    let notes = snapshot.one_way_cuts.iter().filter_map(|ends| {
+        let (x, y) = layout.find_link(ends.0, ends.1)?.0.mark();
+        Some(text("link-note", (x, y - 18.0), layout.small_font(), words(ends)))
+    });
+    notes.collect()
 }
 
 /// Returns where each link has its crack, if it has one.
@@ -112,9 +133,11 @@ fn tagged_server(index: usize, layout: &Rc<ClusterLayout>, snapshot: &ClusterSna
     html! { <g key={index}>{ server }</g> }
 }
 
-/// Renders a coordinator's arm, whose inner end lies under its server and a badge.
+/// Renders a coordinator's arm.
 fn arm(rect: Rect, layout: &ClusterLayout) -> Html {
-    let x = rect.centre.0 + 7.0_f64.copysign(rect.centre.0 - layout.size.0 / 2.0);
+    // In a column, its inner end lies under its server and a badge.
+    let shift = if layout.style == PictureStyle::Column { 7.0_f64 } else { 0.0 };
+    let x = rect.centre.0 + shift.copysign(rect.centre.0 - layout.size.0 / 2.0);
     let word = if layout.is_narrow { "via" } else { "coordinator" };
     html! { <g class="arm">{ centred_rect("", rect, 5.0) }{ centred_text("", (x, rect.centre.1 - 0.5), 13.0, word) }</g> }
 }

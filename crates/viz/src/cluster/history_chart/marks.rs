@@ -13,6 +13,8 @@ use super::{ChartGeometry, SHIFT_MAX};
 use crate::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
 use crate::shapes::{coord, translate};
 
+/// The numbers that fit a mark.
+const NUMBERS: std::ops::RangeInclusive<i64> = -99..=9_999;
 /// The widths of a mark with two values, and of one with an amount of money.
 pub const TWO_VALUES_WIDTH: f64 = 34.0;
 const MONEY_WIDTH: f64 = 38.0;
@@ -175,7 +177,7 @@ pub fn face(result: &ClientResult, width: f64, now: Tick, geometry: &ChartGeomet
 
 /// Renders what is inside a mark: its values, or else a sign for its status.
 fn symbol(result: &ClientResult, width: f64, height: f64) -> Html {
-    let values: Vec<i64> = result.values.iter().copied().flatten().collect();
+    let values: Vec<i64> = result.values.iter().copied().flatten().filter(|value| NUMBERS.contains(value)).collect();
     match (result.status, &values[..]) {
         (OpStatus::Failed, []) => html! { <path d="M-5-5 5 5M5-5-5 5" /> },
         (_, [first, second]) => html! {

@@ -4,6 +4,7 @@
 
 mod earlier;
 mod marks;
+pub mod scale;
 
 use std::rc::Rc;
 

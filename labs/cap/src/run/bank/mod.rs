@@ -10,19 +10,20 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use faultline_lab_kit::live::{
-    ClientResult, Essential, Expression, LiveViewModel, MessageHop, Panel, ServerView, Speech, SpeechBuilder,
-    TimeSeries, ValueStyle, essential_hops, single_value_server,
+    ClientResult, Expression, LiveViewModel, MessageHop, Notation, Panel, ServerView, Speech, SpeechBuilder,
+    TimeSeries, ValueStyle, message_hops, single_value_server,
 };
 use faultline_model::sim::closed_loop::{Phase, Round, play};
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::sim::network::{NetworkSetup, for_each_link};
-use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::scenario::{Action, Links, Step, ms, parse_steps, write_steps};
+use faultline_model::sim::trace::Recording;
 use faultline_model::sim::world::Setup;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::requests::{RequestKind, RequestSpan};
-use faultline_viz::cluster::view_model::AnyTrace;
+use faultline_viz::narrated::Narrated;
+use faultline_viz::narration::NarratedProtocol;
 
 use self::statement::{Statement, Withdrawal};
 use super::verdict::{Response, Responses};
@@ -70,7 +71,7 @@ struct Month {
     servers: Vec<TimeSeries<ServerView>>,
     /// The results of Ana's and Ben's withdrawals.
     withdrawals: [Withdrawal; 2],
-    trace: AnyTrace,
+    trace: Rc<dyn Recording>,
 }
 
 impl CapConfig {
@@ -148,7 +149,7 @@ fn after_repair(faults: Vec<Action>, repaired: &Links) -> Vec<Action> {
     remaining
 }
 
-fn simulate_month<P: Protocol<Message: Essential> + Clone + 'static>(protocol: P, setup: &Setup) -> Month {
+fn simulate_month<P: NarratedProtocol + Clone>(protocol: P, setup: &Setup) -> Month {
     let phase = Phase { from: Tick::ZERO, protocol: protocol.clone(), round: Round::default() };
     let mut servers = vec![TimeSeries::default(); usize::from(setup.n_replicas)];
     let run = play(setup, &[phase], LEAD_IN + MONTH + Tick::from_millis(40), &mut |snapshot| {
@@ -156,10 +157,11 @@ fn simulate_month<P: Protocol<Message: Essential> + Clone + 'static>(protocol: P
         servers[usize::from(snapshot.replica)].push(since_lead_in(snapshot.at), server);
     });
 
-    let hops = essential_hops(&run.trace).into_iter().filter(|hop| hop.sent >= LEAD_IN);
+    let trace: Rc<dyn Recording> = Rc::new(Narrated::new(Rc::new(run.trace)));
+    let hops = message_hops(&*trace, Notation::counting_from(0)).filter(|hop| hop.sent >= LEAD_IN);
     let hops = hops.map(|hop| hop.map_times(since_lead_in)).collect();
-    let withdrawals = [0, 1].map(|client| withdrawal_of(&run.trace.operations, client));
-    Month { hops, servers, withdrawals, trace: Rc::new(run.trace) }
+    let withdrawals = [0, 1].map(|client| withdrawal_of(trace.operations(), client));
+    Month { hops, servers, withdrawals, trace }
 }
 
 /// Converts a time in a month's run to a time in the month. Events of the lead-in count as time zero.
@@ -188,7 +190,7 @@ struct MonthsBuilder {
     banks: [BankBuilder; 2],
     /// Each result with its explanation.
     results: Vec<(ClientResult, String)>,
-    traces: Vec<AnyTrace>,
+    traces: Vec<Rc<dyn Recording>>,
 }
 
 impl MonthsBuilder {
@@ -220,6 +222,7 @@ impl MonthsBuilder {
 #[derive(Default)]
 struct BankBuilder {
     panel: Panel,
+    hops: Vec<MessageHop>,
     speech: SpeechBuilder,
     responses: Vec<Response>,
     meter: TimeSeries<Meter>,
@@ -238,7 +241,7 @@ impl BankBuilder {
     /// Adds the messages and the servers' states of a month that begins at `from`.
     fn add_cluster(&mut self, from: Tick, month: &Month) {
         let within = month.hops.iter().filter(|hop| hop.sent < MONTH);
-        self.panel.hops.extend(within.map(|hop| hop.map_times(|at| from + at)));
+        self.hops.extend(within.map(|hop| hop.map_times(|at| from + at)));
 
         self.panel.servers.resize(month.servers.len(), TimeSeries::default());
         for (all, series) in self.panel.servers.iter_mut().zip(&month.servers) {
@@ -290,15 +293,14 @@ impl BankBuilder {
 
     fn build(self, side: Side) -> Panel {
         let measures = Measures { meter: self.meter, latency: None };
-        let mut panel = Panel {
+        Panel {
             title: strings::bank_heading(side),
             server_names: SERVER_NAMES,
-            speech: self.speech.build(2),
+            hops: self.hops.into_iter().collect(),
+            speech: self.speech.build(2, Tick::ZERO),
             lab_data: Responses::lab_data(side, &HOMES, self.responses, measures),
             ..self.panel
-        };
-        panel.hops.sort_by_cached_key(|hop| hop.sent);
-        panel
+        }
     }
 }
 

@@ -14,7 +14,7 @@ pub fn with_progress(said: &TimeSeries<Speech>, rounds: &[Round], client: u8, te
 
     let mut series = TimeSeries::default();
     for at in times {
-        let mut speech = said.at(at).copied().unwrap_or_default();
+        let mut speech = said.at(at).cloned().unwrap_or_default();
         let latest = own[..own.partition_point(|round| round.operation.invoked <= at)].last();
         if let Some(round) = latest
             && speech.second_line == SecondLine::None

@@ -2,11 +2,15 @@
 
 use std::f64::consts::{PI, TAU};
 
+use super::actions::to_endpoint;
+use super::finite::n_drawn_clients;
 use super::routing::{label_spot, route};
 use crate::cluster::labels::Anchor;
 use crate::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
 use crate::cluster::view_model::Participant;
-use crate::shapes::{Point, Rect, bezier_point};
+use crate::names::Names;
+use crate::playback::trace_index::TraceIndex;
+use crate::shapes::{Point, Rect, bezier_point, coord};
 
 /// Height of a row of compact clients, including their labels.
 const CLIENT_ROW: f64 = 74.0;
@@ -51,6 +55,14 @@ struct Seat {
     label: Point,
 }
 
+/// Lays out the servers and the clients of a run.
+pub fn layout_of(index: &TraceIndex, format: Format) -> ClusterLayout {
+    let recording = index.recording();
+    let census = Census { n_servers: recording.n_replicas(), n_clients: n_drawn_clients(recording) };
+    let is_used = |a, b| index.has_message_between(to_endpoint(a), to_endpoint(b));
+    ClusterLayout { server_names: Names::of(recording).0, ..general_layout(census, format, &is_used) }
+}
+
 /// Lays out a cluster. `is_used` tells whether two participants exchange any message.
 pub fn general_layout(
     census: Census,
@@ -63,6 +75,8 @@ pub fn general_layout(
         Format::Upright(width) => place_upright(&mut layout, census, width),
     };
     layout.clients = seats.iter().map(|seat| Some(seat.slot)).collect();
+
+    layout.stems = seats.iter().map(stem).collect();
 
     let mut obstacles = layout.servers.clone();
     obstacles.extend(seats.iter().map(|seat| bubble_rect(seat.slot.bubble)));
@@ -115,6 +129,15 @@ fn place_labels(layout: &mut ClusterLayout, seats: &[Seat], mut obstacles: Vec<R
         let spot = label_spot(bezier_point(link.curve, 0.5), &obstacles, layout.size);
         layout.label_spots.push((Anchor::Link(index), spot));
     }
+}
+
+/// Returns the path from a client to its port, if that lies beyond its bubble, which is not always there.
+fn stem(Seat { slot, port, .. }: &Seat) -> String {
+    let (x, y) = slot.bubble.tail;
+    if x >= slot.bubble.corner.0 || port.0 < x {
+        return String::new();
+    }
+    format!("M{} {}H{}V{}", coord(x), coord(y), coord(port.0), coord(port.1))
 }
 
 fn avatar_rect(slot: ClientSlot) -> Rect {

@@ -32,7 +32,7 @@ pub fn program_warnings(handle: &ProgressHandle) -> Html {
 }
 
 fn status_warning(handle: &ProgressHandle) -> Html {
-    let (title, explanation) = match &*handle.status {
+    let (title, explanation) = match handle.status {
         StorageStatus::NotLoaded | StorageStatus::Persisted => return placeholder(),
         // A host page that disables storage knows it, and an LMS stores the score itself.
         StorageStatus::MemoryOnly(StorageError::Blocked) if embed::is_storage_disabled() => return placeholder(),

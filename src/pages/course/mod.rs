@@ -70,7 +70,7 @@ pub fn CoursePage() -> Html {
                     { next.label }{ icon(icon::ARROW) }
                 </Link>
             </header>
-            { activity_warning(*progress_handle.status) }
+            { activity_warning(progress_handle.status) }
             <div class="course-standing">{ course_totals(&activity) }{ cards_fold }</div>
             <div id="labs">{ for (0..PARTS.len()).map(|index| path.part(index)) }</div>
             { pillars(is_at_pillars) }

@@ -169,7 +169,7 @@ fn import_message(
         Err(error) => return format!("{name} was not imported: {error}. Your progress is unchanged."),
     };
     other_plan.set(plan);
-    let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(added));
+    let restored = backup::restore(&LocalStorage, &work, &mut |added| decks.restore(&added));
 
     let more = if is_in_backup(&progress) && cut_line.is_empty() {
         " Your progress in labs and lessons is restored."

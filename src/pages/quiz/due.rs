@@ -42,7 +42,7 @@ pub fn use_study_scope_with(decks: &DecksHandle) -> StudyScope {
 fn use_scope(decks: Option<Vec<&'static Topic>>) -> StudyScope {
     let handle = use_progress();
     let activity = use_activity();
-    let is_loaded = *handle.status != StorageStatus::NotLoaded && decks.is_some();
+    let is_loaded = handle.status != StorageStatus::NotLoaded && decks.is_some();
     let all_topics = content::published_topics_with(&decks.unwrap_or_default());
     StudyScope { is_loaded, ..StudyScope::new(all_topics, &handle.selected_topics, &activity, &handle.progress) }
 }

@@ -15,7 +15,7 @@ pub struct SavedExam {
 }
 
 pub fn stored_attempts() -> Attempts {
-    if browser::IS_BROWSER { AttemptTab::load(&LocalStorage).attempts } else { Attempts::default() }
+    if browser::IS_BROWSER { AttemptTab::load(&LocalStorage).attempts().clone() } else { Attempts::default() }
 }
 
 /// Lists each exam once, starting with the one that was worked on last.

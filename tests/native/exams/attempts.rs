@@ -30,7 +30,7 @@ fn answer(tab: &mut AttemptTab, disk: &FakeStorage, query: &str, question: usize
 /// Returns the start time and the number of answers of each stored attempt.
 fn stored(disk: &FakeStorage) -> Vec<(u64, usize)> {
     let tab = AttemptTab::load(&disk.view());
-    tab.attempts.iter().map(|attempt| (attempt.clock.started_at, attempt.n_answered())).collect()
+    tab.attempts().iter().map(|attempt| (attempt.clock.started_at, attempt.n_answered())).collect()
 }
 
 fn two_tabs(disk: &FakeStorage) -> [AttemptTab; 2] {
@@ -101,13 +101,13 @@ fn unsaved_answers_join_those_of_another_tab() {
     let [mut full, mut other] = two_tabs(&disk);
     disk.bytes_max.replace(Some(0));
     answer(&mut full, &disk, WEEK_1, 0);
-    assert!(full.is_unsaved);
+    assert!(full.is_unsaved());
 
     disk.bytes_max.take();
     answer(&mut other, &disk, WEEK_1, 1);
     begin(&mut other, &disk, WEEK_2, 2);
     answer(&mut full, &disk, WEEK_1, 2);
-    assert_eq!((stored(&disk), full.is_unsaved), (vec![(1, 3), (2, 0)], false));
+    assert_eq!((stored(&disk), full.is_unsaved()), (vec![(1, 3), (2, 0)], false));
 }
 
 #[test]
@@ -129,8 +129,8 @@ fn a_backup_never_replaces_the_answers_of_an_attempt_that_was_begun_separately()
     begin(&mut own, &own_disk, WEEK_1, 2);
     let item = sitting(&before).items()[0].clone();
     change(&mut own, &own_disk, WEEK_1, |attempt| attempt.answer(&item, Some(Response::Choice(1))));
-    assert_eq!(shared.import(&shared_disk.view(), &own.attempts)[0].outcome, ImportOutcome::AddedBeside);
-    assert_eq!(shared.attempts.get(&before.id()), Some(&before));
+    assert_eq!(shared.import(&shared_disk.view(), own.attempts())[0].outcome, ImportOutcome::AddedBeside);
+    assert_eq!(shared.attempts().get(&before.id()), Some(&before));
 }
 
 #[test]
@@ -152,8 +152,8 @@ fn one_students_attempts_on_two_devices_join_unless_they_conflict_or_one_is_time
         change(&mut laptop, &laptop_disk, query, |attempt| attempt.set_name("Ana"));
         change(&mut phone, &phone_disk, query, |attempt| attempt.set_name("Ana"));
 
-        assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].outcome, outcome);
-        assert_eq!(laptop.import(&laptop_disk.view(), &phone.attempts)[0].n_answers, 0);
+        assert_eq!(laptop.import(&laptop_disk.view(), phone.attempts())[0].outcome, outcome);
+        assert_eq!(laptop.import(&laptop_disk.view(), phone.attempts())[0].n_answers, 0);
         assert_eq!(stored(&laptop_disk), expected);
     }
 }
@@ -169,7 +169,7 @@ fn attempts_that_may_be_those_of_two_students_stay_apart() {
         answer(&mut other, &other_disk, WEEK_1, 1);
         change(&mut other, &other_disk, WEEK_1, |attempt| attempt.set_name(other_name));
 
-        own.import(&own_disk.view(), &other.attempts);
+        own.import(&own_disk.view(), other.attempts());
         assert_eq!(stored(&own_disk), [(1, 1), (2, 1)]);
     }
 }

@@ -98,7 +98,7 @@ fn restore_exams(storage: &dyn Storage, text: &str, restored: &mut Restored) {
 
     let mut tab = AttemptTab::default();
     let imported = tab.import(storage, &attempts);
-    if tab.is_unsaved {
+    if tab.is_unsaved() {
         restored.has_unsaved = true;
         return;
     }
@@ -174,7 +174,7 @@ mod tests {
         ];
         let disk = FakeStorage::with(&own);
         import(&disk, &mut DeckCollection::default(), RELEASED);
-        let attempts = AttemptTab::load(&disk.view()).attempts;
+        let attempts = AttemptTab::load(&disk.view()).attempts().clone();
         let both = [own[0].1, STORED[1].1].map(|text| Attempts::parse(text).unwrap().0);
         assert!(attempts.iter().eq(both.iter().flat_map(Attempts::iter)));
 
@@ -192,7 +192,7 @@ mod tests {
             let restored = files.map(|file| import(&disk, &mut DeckCollection::default(), file));
             assert_eq!(restored.map(|it| it.attempts.iter().map(|it| it.n_answers).sum::<usize>()), n_new);
 
-            let attempts = AttemptTab::load(&disk.view()).attempts;
+            let attempts = AttemptTab::load(&disk.view()).attempts().clone();
             assert_eq!(attempts.iter().map(|attempt| attempt.n_answered()).collect::<Vec<_>>(), [3]);
         }
     }

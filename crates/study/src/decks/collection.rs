@@ -26,27 +26,18 @@ pub struct DeckCollection {
     decks: Vec<UserDeck>,
 }
 
-/// The reason that a stored text could not be parsed.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum CollectionError {
-    /// The format header is missing.
-    OtherFormat,
-    /// Written in this newer format version.
-    TooNew(u32),
-}
-
 impl DeckCollection {
     /// Parses the stored text. Also returns the raw text of each deck that has errors; its valid cards are still
-    /// loaded.
+    /// loaded. A text without the format header is returned whole.
     ///
     /// # Errors
-    /// Returns a `CollectionError` if the header is missing or from a newer version.
-    pub fn parse(text: &str) -> Result<(DeckCollection, String), CollectionError> {
+    /// Returns the text's format version if it is newer than this build's.
+    pub fn parse(text: &str) -> Result<(DeckCollection, String), u32> {
         let (first, rest) = text.split_once('\n').unwrap_or((text, ""));
         let version = first.strip_prefix(FORMAT).and_then(|rest| rest.strip_prefix(',')?.trim().parse::<u32>().ok());
         match version {
-            None => return Err(CollectionError::OtherFormat),
-            Some(version) if version > VERSION => return Err(CollectionError::TooNew(version)),
+            None => return Ok((DeckCollection::default(), text.to_owned())),
+            Some(version) if version > VERSION => return Err(version),
             Some(_) => {}
         }
         let mut collection = DeckCollection::default();
@@ -226,8 +217,8 @@ mod tests {
         check("Why?", "\"Why?", 2, "#deck b 2 Deck b");
         check("#deck b 2", "#deck b two", 1, "#deck b two Deck b");
         check("#deck a", "deck a", 2, "deck a 1 Deck a");
-        assert_eq!(DeckCollection::parse("something else"), Err(CollectionError::OtherFormat));
-        assert_eq!(DeckCollection::parse("faultline-decks,7\n"), Err(CollectionError::TooNew(7)));
+        assert_eq!(DeckCollection::parse("something else"), Ok((DeckCollection::default(), "something else".into())));
+        assert_eq!(DeckCollection::parse("faultline-decks,7\n"), Err(7));
     }
 
     #[test]

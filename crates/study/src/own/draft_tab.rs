@@ -192,93 +192,69 @@ impl<T: Document> DraftTab<T> {
 
 #[cfg(test)]
 mod tests {
-    use std::cell::RefCell;
-    use std::collections::BTreeMap;
-
-    use faultline_platform::browser::storage::StorageError;
-
     use super::*;
     use crate::own::course::Course;
     use crate::own::drafts::restore;
+    use crate::testing::FakeStorage;
 
-    #[derive(Default)]
-    struct Memory(RefCell<BTreeMap<String, String>>);
-
-    impl Storage for Memory {
-        fn read(&self, key: &str) -> Result<Option<String>, StorageError> {
-            Ok(self.0.borrow().get(key).cloned())
-        }
-
-        fn write(&self, key: &str, text: &str) -> Result<(), StorageError> {
-            self.0.borrow_mut().insert(key.to_owned(), text.to_owned());
-            Ok(())
-        }
-
-        fn remove(&self, key: &str) -> Result<(), StorageError> {
-            self.0.borrow_mut().remove(key);
-            Ok(())
-        }
+    fn open(disk: &FakeStorage) -> DraftTab<Course> {
+        DraftTab::open(&disk.view(), "a", Course::default()).expect("readable")
     }
 
-    impl Memory {
-        fn open(&self) -> DraftTab<Course> {
-            DraftTab::open(self, "a", Course::default()).expect("readable")
-        }
-
-        /// Returns each course's title and note, sorted.
-        fn titles(&self) -> Vec<String> {
-            let keys: Vec<String> = self.0.borrow().keys().cloned().collect();
-            let title =
-                |draft: Draft| format!("{} {}", Course::parse(&draft.text).expect("a course").title, draft.note);
-            let mut titles: Vec<String> = Kind::Course.list(self, &keys).into_iter().map(title).collect();
-            titles.sort();
-            titles
-        }
+    /// Returns each course's title and note, sorted.
+    fn titles(disk: &FakeStorage) -> Vec<String> {
+        let keys: Vec<String> = disk.texts.borrow().keys().cloned().collect();
+        let title = |draft: Draft| format!("{} {}", Course::parse(&draft.text).expect("a course").title, draft.note);
+        let mut titles: Vec<String> = Kind::Course.list(&disk.view(), &keys).into_iter().map(title).collect();
+        titles.sort();
+        titles
     }
 
-    fn rename(tab: &mut DraftTab<Course>, storage: &Memory, title: &str) {
-        tab.change(storage, 1, "title", |course| course.title = title.to_owned());
+    fn rename(tab: &mut DraftTab<Course>, storage: &FakeStorage, title: &str) {
+        tab.change(&storage.view(), 1, "title", |course| course.title = title.to_owned());
     }
 
     #[test]
     fn typing_is_saved_and_is_one_undo_step() {
-        let storage = Memory::default();
-        let mut tab = storage.open();
+        let storage = FakeStorage::default();
+        let mut tab = open(&storage);
         let blank = tab.value.clone();
         ["W", "We", "Week"].into_iter().for_each(|title| rename(&mut tab, &storage, title));
-        assert_eq!(storage.open().value.title, "Week");
-        tab.undo(&storage, 2);
-        assert_eq!((storage.open().value, tab.can_undo()), (blank, false));
+        assert_eq!(open(&storage).value.title, "Week");
+        tab.undo(&storage.view(), 2);
+        assert_eq!((open(&storage).value, tab.can_undo()), (blank, false));
     }
 
     #[test]
     fn a_tab_follows_the_other_or_keeps_its_version_as_a_copy() {
-        let storage = Memory::default();
-        let (mut one, mut other) = (storage.open(), storage.open());
+        let storage = FakeStorage::default();
+        let (mut one, mut other) = (open(&storage), open(&storage));
         rename(&mut one, &storage, "One");
-        assert!(other.refresh(&storage) && other.value.title == "One");
+        assert!(other.refresh(&storage.view()) && other.value.title == "One");
         rename(&mut one, &storage, "Two");
         rename(&mut other, &storage, "Three");
         assert_eq!(other.status, SaveStatus::KeptBoth);
-        assert_eq!(storage.titles(), ["Three ", "Two from another tab"]);
+        assert_eq!(titles(&storage), ["Three ", "Two from another tab"]);
     }
 
     #[test]
     fn a_backup_replaces_nothing_and_adds_nothing_twice() {
-        let (storage, key) = (Memory::default(), Kind::Course.key("a"));
-        let mut tab = storage.open();
+        let (storage, key) = (FakeStorage::default(), Kind::Course.key("a"));
+        let mut tab = open(&storage);
         rename(&mut tab, &storage, "Old");
-        let backup = storage.0.borrow()[&key].clone();
+        let backup = storage.texts.borrow()[&key].clone();
         rename(&mut tab, &storage, "New");
-        assert_eq!(restore(&storage, &key, &backup), Some((Kind::Course, Ok(true))));
-        assert_eq!(restore(&storage, &key, &backup), Some((Kind::Course, Ok(false))));
-        assert_eq!(storage.titles(), ["New ", "Old from a backup"]);
+        assert_eq!(restore(&storage.view(), &key, &backup), Some((Kind::Course, Ok(true))));
+        assert_eq!(restore(&storage.view(), &key, &backup), Some((Kind::Course, Ok(false))));
+        assert_eq!(titles(&storage), ["New ", "Old from a backup"]);
     }
 
     #[test]
     fn a_draft_from_a_newer_version_is_not_opened() {
-        let storage = Memory::default();
-        storage.write(&Kind::Course.key("a"), "faultline-course,2,1,\nformat = 2").expect("room");
-        assert!(DraftTab::open(&storage, "a", Course::default()).is_err_and(|error| error.contains("newer version")));
+        let storage = FakeStorage::default();
+        storage.view().write(&Kind::Course.key("a"), "faultline-course,2,1,\nformat = 2").expect("room");
+        assert!(
+            DraftTab::open(&storage.view(), "a", Course::default()).is_err_and(|error| error.contains("newer version"))
+        );
     }
 }

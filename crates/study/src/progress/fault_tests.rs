@@ -10,6 +10,7 @@ use faultline_platform::browser::storage::StorageError;
 use proptest::prelude::*;
 
 use super::storage::{DECKS, PROGRESS, StorageStatus};
+use super::synced::Trigger;
 use super::tab_sync::TabState;
 use super::{Progress, Review};
 use crate::testing::{FakeStorage, TabView};
@@ -21,7 +22,7 @@ struct Tab<'a> {
 
 impl<'a> Tab<'a> {
     fn open(disk: &'a FakeStorage) -> Tab<'a> {
-        let mut tab = Tab { view: disk.view(), state: TabState::unloaded() };
+        let mut tab = Tab { view: disk.view(), state: TabState::default() };
         tab.refresh();
         tab
     }
@@ -29,17 +30,17 @@ impl<'a> Tab<'a> {
     /// Delivers other tabs' writes, as a `storage` event would.
     fn refresh(&mut self) {
         self.view.refresh();
-        self.state = self.state.sync(&self.view, &Progress::default(), "");
+        self.state.refresh(&self.view);
     }
 
     fn answer(&mut self, line: &str) {
         let mut added = Progress::default();
         added.merge(&[Review::parse(line).unwrap_or_else(|| panic!("{line}"))]);
-        self.state = self.state.sync(&self.view, &added, "");
+        self.state.add(&self.view, Trigger::Edit, &added);
     }
 
     fn knows(&self, line: &str) -> bool {
-        self.state.progress.reviews().iter().any(|review| review.to_string() == line)
+        self.state.progress.value.reviews().iter().any(|review| review.to_string() == line)
     }
 }
 
@@ -104,7 +105,7 @@ proptest! {
                 }
                 Event::Reopen => {
                     sync_tabs(&mut tabs);
-                    tabs.iter_mut().filter(|tab| tab.state.status.is_persisted()).for_each(|tab| *tab = Tab::open(&disk));
+                    tabs.iter_mut().filter(|tab| tab.state.progress.status.is_persisted()).for_each(|tab| *tab = Tab::open(&disk));
                 }
                 Event::Clear => {
                     sync_tabs(&mut tabs);
@@ -124,8 +125,8 @@ proptest! {
                     }
                 }
             }
-            let mut known = (*tabs[0].state.progress).clone();
-            known.join(&tabs[1].state.progress);
+            let mut known = (*tabs[0].state.progress.value).clone();
+            known.join(&tabs[1].state.progress.value);
             prop_assert_eq!(known.reviews().len(), answered.len());
         }
         disk.bytes_max.take();
@@ -134,7 +135,7 @@ proptest! {
         for line in &answered {
             prop_assert!(after.knows(line), "{line} was lost when the tabs closed");
         }
-        prop_assert_eq!(&*after.state.status, &StorageStatus::Persisted);
+        prop_assert_eq!(after.state.progress.status, StorageStatus::Persisted);
     }
 }
 
@@ -156,14 +157,14 @@ fn corrupt_lines_are_quarantined_and_included_in_backups() {
     "#]]
     .assert_eq(&disk.dump());
     let quarantined = [(&PROGRESS, "b,2,godo,,,\n".to_owned())];
-    assert_eq!((&tab.state.quarantined[..], *tab.state.status), (&quarantined[..], StorageStatus::Persisted));
+    assert_eq!((&tab.state.quarantined[..], tab.state.progress.status), (&quarantined[..], StorageStatus::Persisted));
     // A backup carries the quarantined lines to another browser.
     let file = tab.state.to_backup();
     assert!(file.ends_with("c,3,good,,,\nb,2,godo,,,\n"));
-    let (parsed, corrupt) = Progress::parse(&file).expect("the backup parses");
+    let (parsed, _) = Progress::parse(&file).expect("the backup parses");
     let other = FakeStorage::default();
     let mut other_tab = Tab::open(&other);
-    other_tab.state = other_tab.state.sync(&other_tab.view, &parsed, &corrupt);
+    other_tab.state.add(&other_tab.view, Trigger::Import(&file), &parsed);
     assert_eq!(other.dump(), disk.dump());
     assert_eq!(&other_tab.state.quarantined[..], &quarantined[..]);
 }
@@ -177,7 +178,7 @@ fn texts_quarantined_whole_by_an_earlier_release_are_recovered() {
         ("faultline.progress.damaged.2", &corrupt.replace("a,1", "d,4")),
     ]);
     let tab = Tab::open(&disk);
-    assert_eq!(tab.state.progress.reviews().len(), 3);
+    assert_eq!(tab.state.progress.value.reviews().len(), 3);
     expect![[r#"
         [faultline.progress]
         faultline-progress,2
@@ -196,15 +197,15 @@ fn a_newer_format_is_untouched_and_a_fallback_key_is_used() {
     let newer = "faultline-progress,3\nwho knows\n";
     let disk = FakeStorage::with(&[(PROGRESS.key, newer)]);
     let mut tab = Tab::open(&disk);
-    assert_eq!(*tab.state.status, StorageStatus::NewerVersion(3));
+    assert_eq!(tab.state.progress.status, StorageStatus::NewerVersion(3));
     tab.answer("a,1,good,,,");
     assert_eq!(disk.texts.borrow()[PROGRESS.key], newer);
     let tab = Tab::open(&disk);
-    assert!(tab.knows("a,1,good,,,") && *tab.state.status == StorageStatus::NewerVersion(3));
+    assert!(tab.knows("a,1,good,,,") && tab.state.progress.status == StorageStatus::NewerVersion(3));
     // Once the main key is readable again, the two are merged.
     disk.texts.borrow_mut().insert(PROGRESS.key.to_owned(), format!("{HEADER}b,2,good,,,\n"));
     let tab = Tab::open(&disk);
-    assert_eq!((tab.state.progress.reviews().len(), *tab.state.status), (2, StorageStatus::Persisted));
+    assert_eq!((tab.state.progress.value.reviews().len(), tab.state.progress.status), (2, StorageStatus::Persisted));
     assert_eq!(disk.texts.borrow().keys().collect::<Vec<_>>(), [PROGRESS.key]);
 }
 
@@ -218,12 +219,15 @@ fn blocked_or_full_storage_is_reported_and_answers_stay_in_memory() {
             tab.answer(line);
             tab.refresh();
         }
-        assert_eq!((tab.state.progress.reviews().len(), *tab.state.status), (3, StorageStatus::MemoryOnly(error)));
+        assert_eq!(
+            (tab.state.progress.value.reviews().len(), tab.state.progress.status),
+            (3, StorageStatus::MemoryOnly(error))
+        );
     }
     full.bytes_max.take();
     let mut tab = Tab::open(&full);
     tab.answer("d,4,good,,,");
-    assert_eq!(*tab.state.status, StorageStatus::Persisted);
+    assert_eq!(tab.state.progress.status, StorageStatus::Persisted);
 }
 
 #[test]
@@ -231,9 +235,9 @@ fn deleting_progress_applies_to_all_tabs_and_spares_decks() {
     let disk =
         FakeStorage::with(&[(PROGRESS.key, &format!("{HEADER}a,1,good,,,\nb\n")), (DECKS.key, "faultline-decks,1\n")]);
     let mut tabs = [Tab::open(&disk), Tab::open(&disk)];
-    tabs[0].state = tabs[0].state.delete_all(&tabs[0].view, 5);
+    tabs[0].state.delete_all(&tabs[0].view, 5);
     sync_tabs(&mut tabs);
-    assert!(tabs.iter().all(|tab| tab.state.progress.reviews().is_empty() && tab.state.quarantined.is_empty()));
+    assert!(tabs.iter().all(|tab| tab.state.progress.value.reviews().is_empty() && tab.state.quarantined.is_empty()));
     assert_eq!(disk.texts.borrow().keys().collect::<Vec<_>>(), [DECKS.key, "faultline.progress.forgotten"]);
     // Importing a backup restores the deleted reviews.
     tabs[1].answer("a,1,good,,,");

@@ -17,10 +17,10 @@
 //!
 //! `review` defines one log entry, and `review_log` the text format and the merge. `settings` and `selected_topics`
 //! hold the study preferences, and `plan` guards them during an import.
-//! `storage` has the keys, and the rules for corrupt and newer data that decks and exams
-//! share. `storage_events` notices other tabs' writes, `tab_sync` reconciles a tab with storage, `provider` shares the
-//! result with components, and `backup_reminder` guards against eviction. `fault_tests` simulates a month of storage
-//! failures. `tests/saved/` has a file in every released format, and all of them must keep loading.
+//! `storage` has the keys, and `synced` the read-merge-write loop that activity, decks and exams share. `storage_events`
+//! notices other tabs' writes, `tab_sync` adds the rules for reviews, `provider` shares the result with components, and
+//! `backup_reminder` guards against eviction. `fault_tests` simulates a month of storage failures. `tests/saved/` has a
+//! file in every released format, and all of them must keep loading.
 //!
 //! Progress in labs and lessons is a separate document: see [`activity`].
 
@@ -36,6 +36,7 @@ pub(crate) mod selected_topics;
 mod settings;
 pub mod storage;
 pub mod storage_events;
+pub(crate) mod synced;
 pub(crate) mod tab_sync;
 
 pub use plan::Plan;

@@ -17,8 +17,6 @@ pub struct Plan {
 pub(crate) struct ProgressImport {
     /// Its reviews, and settings that have the right exam date after a merge with the student's.
     pub progress: Progress,
-    /// Its unreadable lines.
-    pub corrupt: String,
     /// The student's topics after the import.
     pub topics: SelectedTopics,
     /// Its plan, if the student has another one.
@@ -28,14 +26,14 @@ pub(crate) struct ProgressImport {
 impl ProgressImport {
     /// Reads a backup for a student with these `settings` and `topics`.
     pub(crate) fn parse(text: &str, settings: StudySettings, topics: &[String]) -> Result<Self, ProgressError> {
-        let (mut progress, corrupt) = Progress::parse(text)?;
+        let (mut progress, _) = Progress::parse(text)?;
         let own = Plan { exam: settings.exam, topics: topics.to_vec() };
         let in_backup =
             Plan { exam: progress.settings.exam, topics: selected_topics::from_backup(text).unwrap_or_default() };
 
         let (plan, other_plan) = own.import(in_backup);
         progress.settings = plan.apply_to(settings.max(progress.settings));
-        Ok(ProgressImport { progress, corrupt, topics: plan.topics, other_plan })
+        Ok(ProgressImport { progress, topics: plan.topics, other_plan })
     }
 }
 

@@ -21,7 +21,8 @@ use super::review_log::{MergeStats, Progress, ProgressError};
 use super::selected_topics::{self, SelectedTopics};
 use super::settings::StudySettings;
 use super::storage::{LocalStorage, StorageStatus, StoredDocument};
-use super::storage_events::use_storage_refresh;
+use super::storage_events::{StoreHandle, use_store};
+use super::synced::Trigger;
 use super::tab_sync::{Quarantined, TabState};
 use super::{activity, backup_reminder};
 
@@ -32,14 +33,14 @@ pub const BACKUP_FILE_NAME: &str = "faultline-progress.csv";
 #[derive(Clone, PartialEq)]
 pub struct ProgressHandle {
     pub progress: Rc<Progress>,
-    pub status: Rc<StorageStatus>,
+    pub status: StorageStatus,
     /// Unreadable data that the student has not dealt with yet.
     pub quarantined: Rc<Quarantined>,
     /// Whether to show the backup reminder, because the browser may evict the data.
     pub is_backup_due: bool,
     /// Ids of the topics being studied. Empty until the student chooses some.
     pub selected_topics: Rc<SelectedTopics>,
-    state: UseReducerHandle<ProviderState>,
+    store: StoreHandle<ProviderState>,
 }
 
 impl ProgressHandle {
@@ -70,7 +71,11 @@ impl ProgressHandle {
     fn join(&self, reviews: &[Review]) {
         let mut added = Progress::default();
         added.merge(reviews);
-        self.state.dispatch(Action::Join(added, String::new()));
+        self.add(Trigger::Edit, &added);
+    }
+
+    fn add(&self, trigger: Trigger, added: &Progress) {
+        self.store.update(|state| state.tab.add(&LocalStorage, trigger, added));
     }
 
     /// Undoes a review by recording a tombstone.
@@ -80,12 +85,14 @@ impl ProgressHandle {
 
     /// Saves the study settings.
     pub fn set_settings(&self, settings: StudySettings) {
-        self.state.dispatch(Action::Join(Progress::from_settings(settings), String::new()));
+        self.add(Trigger::Edit, &Progress::from_settings(settings));
     }
 
     /// Saves which topics the student is studying.
     pub fn set_selected_topics(&self, selected_ids: SelectedTopics) {
-        self.state.dispatch(Action::SelectTopics(selected_ids));
+        // If saving fails, the selection lasts until the page is closed.
+        let _ = selected_topics::save(&LocalStorage, &selected_ids);
+        self.store.update(|state| state.selected_topics = Rc::new(selected_ids));
     }
 
     /// Merges in a backup file. Unreadable lines are quarantined. Also returns the backup's plan if the student has
@@ -94,12 +101,12 @@ impl ProgressHandle {
     /// # Errors
     /// Returns a `ProgressError` and changes nothing if the file is not a usable backup.
     pub fn import(&self, text: &str) -> Result<(MergeStats, Option<Plan>), ProgressError> {
-        let ProgressImport { progress, corrupt, topics, other_plan } =
+        let ProgressImport { progress, topics, other_plan } =
             ProgressImport::parse(text, self.progress.settings, &self.selected_topics)?;
         activity::import(text).map_err(ProgressError::TooNew)?;
 
         let stats = (*self.progress).clone().join(&progress);
-        self.state.dispatch(Action::Join(progress, corrupt));
+        self.add(Trigger::Import(text), &progress);
         self.set_selected_topics(topics);
         Ok((stats, other_plan))
     }
@@ -112,7 +119,7 @@ impl ProgressHandle {
         browser::save_file(
             BACKUP_FILE_NAME,
             "text/csv",
-            &(self.state.tab.to_backup()
+            &(self.store.state.tab.to_backup()
                 + &selected_topics::to_line(&self.selected_topics)
                 + &activity::to_backup()
                 + work),
@@ -123,18 +130,24 @@ impl ProgressHandle {
 
     /// Postpones the backup reminder by at least a week.
     pub fn postpone_backup(&self) {
-        self.state.dispatch(Action::BackedUp);
+        let _ = storage::write(backup_reminder::BACKED_UP_KEY, &browser::local_time().at.to_string());
+        self.store.update(|state| state.is_backup_due = Some(false));
     }
 
     /// Deletes a document's quarantined data.
     pub fn discard(&self, document: &'static StoredDocument) {
-        self.state.dispatch(Action::Discard(document));
+        let _ = storage::remove(&document.quarantine_key());
+        self.store.update(|state| state.tab.refresh(&LocalStorage));
     }
 
     /// Deletes all reviews, the study settings and the activity in labs and lessons.
     pub fn delete_all(&self) {
         activity::delete_all();
-        self.state.dispatch(Action::DeleteAll);
+        self.set_selected_topics(SelectedTopics::new());
+        self.store.update(|state| {
+            state.tab.delete_all(&LocalStorage, browser::local_time().at);
+            state.is_backup_due = None;
+        });
     }
 }
 
@@ -145,12 +158,10 @@ pub fn use_progress() -> ProgressHandle {
 }
 
 thread_local! {
-    /// The latest state, carried across navigation. Labs have no provider, so without this a visit to one would lose
-    /// the answers when storage is unavailable.
-    static LAST_STATE: RefCell<Option<ProviderState>> = const { RefCell::new(None) };
+    static STATE: RefCell<ProviderState> = RefCell::default();
 }
 
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 struct ProviderState {
     tab: TabState,
     /// `None` until the browser has been asked for persistent storage.
@@ -158,63 +169,14 @@ struct ProviderState {
     selected_topics: Rc<SelectedTopics>,
 }
 
-enum Action {
-    /// Reload from storage.
-    Refresh,
-    /// Merge in progress, and quarantine the given unreadable lines.
-    Join(Progress, String),
-    Discard(&'static StoredDocument),
-    SelectTopics(SelectedTopics),
-    DeleteAll,
-    BackedUp,
-    /// The browser has answered the request for persistent storage.
-    PersistenceChecked {
-        is_backup_due: bool,
-    },
-}
-
-impl Reducible for ProviderState {
-    type Action = Action;
-
-    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        // An action dispatched on one page may be reduced after navigation, when the shared state is newer.
-        let mut next = LAST_STATE.take().unwrap_or_else(|| (*self).clone());
-        let mut added = Progress::default();
-        let mut corrupt = String::new();
-
-        match action {
-            Action::Refresh => {
-                if let Ok(selected_ids) = selected_topics::load(&LocalStorage)
-                    && selected_ids != *next.selected_topics
-                {
-                    next.selected_topics = Rc::new(selected_ids);
-                }
-            }
-            Action::Join(progress, corrupt_lines) => {
-                added = progress;
-                corrupt = corrupt_lines;
-            }
-            Action::Discard(document) => drop(storage::remove(&document.quarantine_key())),
-            Action::DeleteAll => {
-                let tab = next.tab.delete_all(&LocalStorage, browser::local_time().at);
-                next = ProviderState { tab, is_backup_due: None, selected_topics: Rc::default() };
-                let _ = selected_topics::save(&LocalStorage, &next.selected_topics);
-            }
-            Action::SelectTopics(selected_ids) => {
-                // If saving fails, the selection lasts until the page is closed.
-                let _ = selected_topics::save(&LocalStorage, &selected_ids);
-                next.selected_topics = Rc::new(selected_ids);
-            }
-            Action::BackedUp => {
-                let _ = storage::write(backup_reminder::BACKED_UP_KEY, &browser::local_time().at.to_string());
-                next.is_backup_due = Some(false);
-            }
-            Action::PersistenceChecked { is_backup_due } => next.is_backup_due = Some(is_backup_due),
+impl ProviderState {
+    fn refresh(&mut self) {
+        if let Ok(selected_ids) = selected_topics::load(&LocalStorage)
+            && selected_ids != *self.selected_topics
+        {
+            self.selected_topics = Rc::new(selected_ids);
         }
-
-        next.tab = next.tab.sync(&LocalStorage, &added, &corrupt);
-        LAST_STATE.set(Some(next.clone()));
-        Rc::new(next)
+        self.tab.refresh(&LocalStorage);
     }
 }
 
@@ -241,23 +203,17 @@ pub struct ProgressProviderProps {
 /// tab writes to storage.
 #[component]
 pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
-    let initial = || ProviderState { tab: TabState::unloaded(), is_backup_due: None, selected_topics: Rc::default() };
-    let state = use_reducer_eq(|| LAST_STATE.with_borrow(Clone::clone).unwrap_or_else(initial));
-    let dispatcher = state.dispatcher();
-    use_storage_refresh(move || dispatcher.dispatch(Action::Refresh));
-    use_backup_reminder(&state, props.banner.is_some());
-    let ProviderState {
-        tab: TabState { progress, status, quarantined, .. },
-        is_backup_due,
-        selected_topics: selected_ids,
-    } = (*state).clone();
+    let store = use_store(&STATE, ProviderState::refresh);
+    use_backup_reminder(&store, props.banner.is_some());
+
+    let ProviderState { tab, is_backup_due, selected_topics } = (*store.state).clone();
     let handle = ProgressHandle {
-        progress,
-        status,
-        quarantined,
+        progress: tab.progress.value,
+        status: tab.progress.status,
+        quarantined: tab.quarantined,
         is_backup_due: is_backup_due == Some(true),
-        selected_topics: selected_ids,
-        state,
+        selected_topics,
+        store,
     };
     html! {
         <ContextProvider<ProgressHandle> context={handle.clone()}>
@@ -272,18 +228,20 @@ pub fn ProgressProvider(props: &ProgressProviderProps) -> Html {
 /// It checks on each navigation, so that the reminder never moves a question or a program that is being worked on. An
 /// embed has no room for it, and no page that could import the backup.
 #[hook]
-fn use_backup_reminder(state: &UseReducerHandle<ProviderState>, is_shown: bool) {
+fn use_backup_reminder(store: &StoreHandle<ProviderState>, is_shown: bool) {
     let navigation_id = use_context::<Site>().map(|site| site.navigation_id);
-    let should_check =
-        is_shown && !embed::is_in_frame() && state.tab.status.is_persisted() && state.is_backup_due.is_none();
-    let state = state.clone();
+    let is_unchecked = store.state.tab.progress.status.is_persisted() && store.state.is_backup_due.is_none();
+    let should_check = is_shown && !embed::is_in_frame() && is_unchecked;
+    let store = store.clone();
 
     use_effect_with((should_check, navigation_id), move |&(should_check, _)| {
         let now = browser::local_time().at;
-        if should_check && backup_reminder::is_due(&LocalStorage, &storage::keys(), &state.tab.progress, now) {
+        if should_check
+            && backup_reminder::is_due(&LocalStorage, &storage::keys(), &store.state.tab.progress.value, now)
+        {
             spawn_local(async move {
                 let is_backup_due = !browser::request_persistent_storage().await;
-                state.dispatch(Action::PersistenceChecked { is_backup_due });
+                store.update(|state| state.is_backup_due = Some(is_backup_due));
             });
         }
     });

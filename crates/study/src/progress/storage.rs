@@ -9,12 +9,8 @@
 //! faultline.progress.damaged  a whole text that an earlier release quarantined for one bad line; also .2 to .9
 //! ```
 //!
-//! The same rules apply to all four:
-//!
-//! - A text is overwritten only after everything in it has been parsed or quarantined.
-//! - While there is quarantined data, every page that asks cards shows a notice, until the student has viewed, saved or
-//!   discarded it.
-//! - A text written by a newer version is never modified. New data goes to the fallback key.
+//! While there is quarantined data, every page that asks cards shows a notice, until the student has viewed, saved or
+//! discarded it. `synced` has the rules for reading and writing these keys.
 
 use faultline_platform::browser::storage::{self, StorageError};
 
@@ -57,9 +53,10 @@ impl Storage for LocalStorage {
 }
 
 /// The persistence state of a document.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum StorageStatus {
     /// Storage has not been read yet.
+    #[default]
     NotLoaded,
     /// Everything is saved.
     Persisted,
@@ -96,36 +93,15 @@ pub const PROGRAM_KEY_PREFIX: &str = "faultline.write.";
 /// All stored texts of one document, as (key, text).
 pub type StoredTexts = Vec<(String, String)>;
 
-/// Problems found while loading a document.
-#[derive(Debug, Default)]
-pub struct LoadReport {
-    /// Set if the main key holds a newer format version, which must not be overwritten.
-    pub newer_version: Option<u32>,
-    /// The text that could not be parsed.
-    pub corrupt: String,
-    /// Keys to remove once their contents have been merged and saved.
-    obsolete_keys: Vec<String>,
-}
-
 impl StorageStatus {
     /// Returns whether all data would survive closing the page.
     pub fn is_persisted(self) -> bool {
         matches!(self, StorageStatus::Persisted | StorageStatus::NewerVersion(_))
     }
-}
 
-impl LoadReport {
-    /// Returns whether storage should be rewritten even if nothing has changed.
-    pub fn needs_cleanup(&self) -> bool {
-        !self.corrupt.is_empty() || !self.obsolete_keys.is_empty()
-    }
-
-    /// Returns the status that results from a write attempt.
-    pub fn status(&self, written: Result<(), StorageError>) -> StorageStatus {
-        match written {
-            Ok(()) => self.newer_version.map_or(StorageStatus::Persisted, StorageStatus::NewerVersion),
-            Err(error) => StorageStatus::MemoryOnly(error),
-        }
+    /// Returns whether storage has refused the latest data.
+    pub fn is_memory_only(self) -> bool {
+        matches!(self, StorageStatus::MemoryOnly(_))
     }
 }
 
@@ -150,38 +126,12 @@ impl StoredDocument {
         Ok(texts)
     }
 
-    /// Passes each text to `parse`, which loads what it can and returns the corrupt remainder, or fails with the
-    /// version of a newer format.
-    pub fn load(&self, texts: &StoredTexts, parse: &mut dyn FnMut(&str) -> Result<String, u32>) -> LoadReport {
-        let mut report = LoadReport::default();
-        for (key, text) in texts {
-            let corrupt = match parse(text) {
-                Ok(corrupt) => corrupt,
-                Err(version) if key == self.key => {
-                    report.newer_version = Some(version);
-                    continue;
-                }
-                Err(_) => text.clone(),
-            };
-            // Several texts may contain the same corrupt lines.
-            if !report.corrupt.contains(&corrupt) {
-                report.corrupt += &corrupt;
-            }
-            if key != self.key && (key != self.fallback_key || report.newer_version.is_none()) {
-                report.obsolete_keys.push(key.clone());
-            }
+    /// Removes the document and its quarantined data. Blocked storage has nothing to remove.
+    pub(super) fn delete(&self, storage: &dyn Storage) {
+        for (key, _) in self.read_all(storage).unwrap_or_default() {
+            let _ = storage.remove(&key);
         }
-        report
-    }
-
-    /// Quarantines the corrupt data, writes `text` and removes obsolete keys.
-    ///
-    /// # Errors
-    /// Returns a `StorageError`. No stored data is lost in that case.
-    pub fn save(&self, storage: &dyn Storage, report: &LoadReport, text: &str) -> Result<(), StorageError> {
-        self.quarantine(storage, &report.corrupt)?;
-        storage.write(if report.newer_version.is_some() { self.fallback_key } else { self.key }, text)?;
-        report.obsolete_keys.iter().try_for_each(|key| storage.remove(key))
+        let _ = storage.remove(&self.quarantine_key());
     }
 
     /// Returns the key under which corrupt data is quarantined.
@@ -190,7 +140,7 @@ impl StoredDocument {
     }
 
     /// Appends `text` to the quarantine.
-    fn quarantine(&self, storage: &dyn Storage, text: &str) -> Result<(), StorageError> {
+    pub(super) fn quarantine(&self, storage: &dyn Storage, text: &str) -> Result<(), StorageError> {
         let key = self.quarantine_key();
         let mut quarantined = storage.read(&key)?.unwrap_or_default();
         // Another tab may have quarantined it already.

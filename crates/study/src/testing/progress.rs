@@ -2,23 +2,26 @@
 
 use super::FakeStorage;
 use crate::progress::plan::ProgressImport;
+use crate::progress::synced::Trigger;
 use crate::progress::tab_sync::TabState;
 use crate::progress::{Plan, Progress, StudySettings, selected_topics};
 
 fn load(disk: &FakeStorage) -> TabState {
-    TabState::unloaded().sync(&disk.view(), &Progress::default(), "")
+    let mut tab = TabState::default();
+    tab.refresh(&disk.view());
+    tab
 }
 
 pub fn stored_plan(disk: &FakeStorage) -> Plan {
-    Plan { exam: load(disk).progress.settings.exam, topics: selected_topics::load(&disk.view()).unwrap() }
+    Plan { exam: load(disk).progress.value.settings.exam, topics: selected_topics::load(&disk.view()).unwrap() }
 }
 
 pub fn update_settings(disk: &FakeStorage, now: u64, change: impl FnOnce(&mut StudySettings)) {
-    let tab = load(disk);
-    let mut settings = tab.progress.settings;
+    let mut tab = load(disk);
+    let mut settings = tab.progress.value.settings;
     change(&mut settings);
     settings.at = now.max(settings.at + 1);
-    tab.sync(&disk.view(), &Progress::from_settings(settings), "");
+    tab.add(&disk.view(), Trigger::Edit, &Progress::from_settings(settings));
 }
 
 pub fn save_plan(disk: &FakeStorage, now: u64, plan: &Plan) {
@@ -33,9 +36,9 @@ pub fn export(disk: &FakeStorage) -> String {
 
 /// Imports those lines, and returns the plan that the student is offered.
 pub fn import(disk: &FakeStorage, text: &str) -> Option<Plan> {
-    let tab = load(disk);
-    let imported = ProgressImport::parse(text, tab.progress.settings, &stored_plan(disk).topics).unwrap();
-    tab.sync(&disk.view(), &imported.progress, &imported.corrupt);
+    let mut tab = load(disk);
+    let imported = ProgressImport::parse(text, tab.progress.value.settings, &stored_plan(disk).topics).unwrap();
+    tab.add(&disk.view(), Trigger::Import(text), &imported.progress);
     selected_topics::save(&disk.view(), &imported.topics).unwrap();
     imported.other_plan
 }

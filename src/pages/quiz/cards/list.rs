@@ -115,7 +115,7 @@ fn find_deck(topics: &[&'static Topic], id: &str) -> Option<&'static Topic> {
 /// Takes a student who returns to a topic or deck to its first round that has a new card.
 #[hook]
 fn use_resume(list: &CardSelection, saved: &ProgressHandle, replace_query: &Callback<String>, is_resumable: bool) {
-    let is_loaded = *saved.status != progress::StorageStatus::NotLoaded;
+    let is_loaded = saved.status != progress::StorageStatus::NotLoaded;
     let can_resume = is_resumable && !list.names_position && is_loaded;
     let list = list.clone();
     let progress = saved.progress.clone();

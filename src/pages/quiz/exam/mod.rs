@@ -162,7 +162,7 @@ fn use_random_seed(has_exam: bool) -> Option<u64> {
 #[hook]
 fn use_record_reviews(attempt: &AttemptHandle) {
     let handle = use_progress();
-    let is_loaded = *handle.status != progress::StorageStatus::NotLoaded;
+    let is_loaded = handle.status != progress::StorageStatus::NotLoaded;
     let attempt = attempt.clone();
 
     use_effect_with((attempt.submitted_at(), is_loaded), move |_| {

@@ -9,7 +9,7 @@ use faultline_study::exam::{
 };
 use faultline_study::progress::backup_reminder::WorkStorage;
 use faultline_study::progress::storage::LocalStorage;
-use faultline_study::progress::storage_events::use_storage_refresh;
+use faultline_study::progress::storage_events::{StoreHandle, use_store};
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ pub struct AttemptHandle {
     /// False if storage was full or blocked when the page opened.
     pub can_save: bool,
     exam_id: String,
-    state: UseReducerHandle<AttemptState>,
+    store: StoreHandle<AttemptState>,
 }
 
 #[derive(Clone, Default, PartialEq)]
@@ -43,23 +43,7 @@ struct AttemptState {
 }
 
 thread_local! {
-    /// The last attempts that could not be saved. They survive navigation within the site, so the student can look
-    /// something up and return.
-    static UNSAVED: RefCell<Option<AttemptTab>> = const { RefCell::new(None) };
-}
-
-/// A reducer action. It receives the latest state, which may be newer than the last render.
-type Change = Box<dyn FnOnce(&mut AttemptState)>;
-
-impl Reducible for AttemptState {
-    type Action = Change;
-
-    fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
-        let mut state = (*self).clone();
-        change(&mut state);
-        UNSAVED.set(state.tab.is_unsaved.then(|| state.tab.clone()));
-        if state == *self { self } else { Rc::new(state) }
-    }
+    static STATE: RefCell<AttemptState> = RefCell::default();
 }
 
 impl AttemptHandle {
@@ -82,14 +66,14 @@ impl AttemptHandle {
     /// Lists the further attempts at this exam, the latest first.
     pub fn others_at_this_exam(&self) -> Vec<&Attempt> {
         let shown = self.shown_id();
-        let mut attempts = self.state.tab.attempts.latest_first();
+        let mut attempts = self.store.state.tab.attempts().latest_first();
         attempts.retain(|attempt| attempt.exam_id == self.exam_id && Some(attempt.id()) != shown);
         attempts
     }
 
     /// Returns the attempt at another exam that was worked on last.
     pub fn latest_other_exam(&self) -> Option<&Attempt> {
-        self.state.tab.attempts.latest_first().into_iter().find(|attempt| attempt.exam_id != self.exam_id)
+        self.store.state.tab.attempts().latest_first().into_iter().find(|attempt| attempt.exam_id != self.exam_id)
     }
 
     /// Starts an attempt, with the answers of the mismatched one if there is one.
@@ -99,17 +83,17 @@ impl AttemptHandle {
             Some((earlier, _)) => earlier.begin_again(paper, now),
             None => Attempt::begin(paper, now),
         };
-        self.dispatch(move |state| {
+        self.store.update(|state| {
             state.tab.begin(&WorkStorage, attempt);
             state.set_aside = None;
         });
     }
 
     /// Applies `update` to the attempt, unless it has been submitted or time is up.
-    pub fn update(&self, update: impl FnOnce(&mut Attempt) + 'static) {
-        let Some(sitting) = self.sitting.clone() else { return };
+    pub fn update(&self, update: impl FnOnce(&mut Attempt)) {
+        let Some(sitting) = &self.sitting else { return };
         let now = browser::local_time().at;
-        self.dispatch(move |state| sitting.update(&mut state.tab, &WorkStorage, now, update));
+        self.store.update(|state| sitting.update(&mut state.tab, &WorkStorage, now, update));
     }
 
     pub fn submit(&self) {
@@ -120,7 +104,7 @@ impl AttemptHandle {
     pub fn set_name(&self, name: String) {
         let Some(id) = self.shown_id() else { return };
         let now = browser::local_time().at;
-        self.dispatch(move |state| {
+        self.store.update(|state| {
             state.tab.update(&LocalStorage, &id, |attempt| {
                 attempt.touch(now);
                 attempt.set_name(&name);
@@ -131,12 +115,12 @@ impl AttemptHandle {
     /// Shows the exam as if the attempt had not been begun.
     pub fn set_aside(&self) {
         let id = self.shown_id();
-        self.dispatch(move |state| state.set_aside = id);
+        self.store.update(|state| state.set_aside = id);
     }
 
     pub fn reopen(&self, id: AttemptId) {
         let now = browser::local_time().at;
-        self.dispatch(move |state| {
+        self.store.update(|state| {
             state.tab.reopen(&LocalStorage, &id, now);
             state.set_aside = None;
         });
@@ -144,28 +128,25 @@ impl AttemptHandle {
 
     /// Deletes the attempt and its report.
     pub fn discard(&self) {
-        let Some(sitting) = self.sitting.clone() else { return };
-        self.dispatch(move |state| {
+        let Some(sitting) = &self.sitting else { return };
+        self.store.update(|state| {
             state.tab.discard(&LocalStorage, &sitting.attempt.id());
             // Another student's attempt must not take its place.
             state.set_aside = state.tab.for_link(&sitting.attempt.paper.query).map(Attempt::id);
         });
-    }
-
-    fn dispatch(&self, change: impl FnOnce(&mut AttemptState) + 'static) {
-        self.state.dispatch(Box::new(change));
     }
 }
 
 /// Loads the attempt for `config` after the first render. `questions` is `None` until the cards have loaded.
 #[hook]
 pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> AttemptHandle {
-    let state = use_reducer(|| {
-        let tab = UNSAVED.with_borrow(Clone::clone).unwrap_or_default();
-        AttemptState { tab, set_aside: None }
+    // Only attempts that could not be saved survive navigation, so that the student can look something up and return.
+    use_state(|| {
+        let tab = Some(STATE.take().tab).filter(AttemptTab::is_unsaved).unwrap_or_default();
+        STATE.set(AttemptState { tab, set_aside: None });
     });
-    let dispatcher = state.dispatcher();
-    use_storage_refresh(move || dispatcher.dispatch(Box::new(|state| state.tab.refresh(&LocalStorage))));
+    let store = use_store(&STATE, |state: &mut AttemptState| state.tab.refresh(&LocalStorage));
+    let state = &*store.state;
 
     let can_save = use_state_eq(|| true);
     let set_can_save = can_save.setter();
@@ -185,39 +166,36 @@ pub fn use_attempt(config: &ExamConfig, questions: Rc<Option<QuestionSet>>) -> A
         Some((attempt, Err(mismatch))) => (None, Some((attempt, mismatch))),
         None => (None, None),
     };
-    use_saved_version(&query, sitting.clone(), state.dispatcher());
-    use_timer(sitting.as_deref(), state.dispatcher());
+    use_saved_version(&query, sitting.clone(), store.clone());
+    use_timer(sitting.as_deref(), store.clone());
 
-    let is_persisted = !state.tab.is_unsaved;
-    AttemptHandle { sitting, mismatched, is_persisted, can_save: *can_save, exam_id: exam_id(&query), state }
+    let is_persisted = !state.tab.is_unsaved();
+    AttemptHandle { sitting, mismatched, is_persisted, can_save: *can_save, exam_id: exam_id(&query), store }
 }
 
 /// Saves a link's version with the attempt once, when the link is opened. Its corrections and its extra time then hold
 /// even if the student answers nothing.
 #[hook]
-fn use_saved_version(query: &str, sitting: Option<Rc<Sitting>>, state: UseReducerDispatcher<AttemptState>) {
+fn use_saved_version(query: &str, sitting: Option<Rc<Sitting>>, store: StoreHandle<AttemptState>) {
     let in_progress = sitting.filter(|sitting| sitting.attempt.submitted_at.is_none());
     let id = in_progress.as_ref().map(|sitting| sitting.attempt.id());
 
     // Not an effect, which Yew may put off until the questions are on screen. A tab closed then would lose the version.
     use_memo((query.to_owned(), id), move |_| {
         let Some(sitting) = in_progress else { return };
-        state.dispatch(Box::new(move |state| save_clock(&mut state.tab, &sitting.attempt.id(), &sitting.version)));
+        store.update(|state| save_clock(&mut state.tab, &sitting.attempt.id(), &sitting.version));
     });
 }
 
 /// Runs the timer while an exam with a time limit is in progress.
 #[hook]
-fn use_timer(sitting: Option<&Sitting>, state: UseReducerDispatcher<AttemptState>) {
+fn use_timer(sitting: Option<&Sitting>, store: StoreHandle<AttemptState>) {
     let running = sitting.filter(|it| it.attempt.submitted_at.is_none() && it.version.config.minutes.is_some());
     let running = running.map(|it| Rc::new((it.attempt.id(), it.version.clone())));
 
     use_effect_with(running, move |running| {
         let clock = running.clone().map(|running| {
-            let on_tick = move || {
-                let running = running.clone();
-                state.dispatch(Box::new(move |state| tick(&mut state.tab, &running.0, &running.1)));
-            };
+            let on_tick = move || store.update(|state| tick(&mut state.tab, &running.0, &running.1));
             // Tick immediately, in case time ran out while the page was closed.
             on_tick();
             Interval::new(TICK_MS, on_tick)
@@ -228,7 +206,7 @@ fn use_timer(sitting: Option<&Sitting>, state: UseReducerDispatcher<AttemptState
 
 /// Advances the attempt's clock. Saves it every few ticks, and when time runs out.
 fn tick(tab: &mut AttemptTab, id: &AttemptId, version: &Version) {
-    let Some(attempt) = tab.attempts.get(id) else { return };
+    let Some(attempt) = tab.attempts().get(id) else { return };
     let now = browser::local_time().at;
     let clock = attempt.clock.tick(now);
 

@@ -36,7 +36,7 @@ pub fn Receive() -> Html {
     let received = use_memo(texts, |texts| Some(texts.clone()?.and_then(parse)));
 
     let joined = use_state(|| None::<JoinedCourse>);
-    let is_loaded = *progress.status != StorageStatus::NotLoaded && decks.status != StorageStatus::NotLoaded;
+    let is_loaded = progress.status != StorageStatus::NotLoaded && decks.status != StorageStatus::NotLoaded;
     use_effect_with(is_loaded && received.is_some(), {
         let site = site.clone();
         let progress = progress.clone();

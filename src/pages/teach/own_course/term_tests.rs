@@ -270,7 +270,7 @@ impl Term {
             let page = ExamPage::open(link);
             let homework = exam_id(link);
             for device in &self.devices {
-                let attempts = AttemptTab::load(&device.disk.view()).attempts;
+                let attempts = AttemptTab::load(&device.disk.view()).attempts().clone();
                 let attempts: Vec<&Attempt> = attempts.at_exam(&homework).collect();
                 assert_eq!(attempts.iter().any(|it| it.name == NAME), device.named.contains(&homework));
 

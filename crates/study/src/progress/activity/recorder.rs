@@ -15,15 +15,15 @@ use crate::progress::storage::{ACTIVITY, LocalStorage, Storage};
 #[derive(Debug, Default)]
 pub(super) struct Recorded {
     pub lines: String,
-    /// Whether any of them could not be appended to the journal.
-    pub has_unsaved: bool,
+    /// Why any of them could not be appended to the journal.
+    pub error: Option<StorageError>,
 }
 
 impl Recorded {
     /// Appends a line to the journal, and keeps a copy in case that fails or another tab overwrites it.
     pub fn append(&mut self, storage: &impl Storage, line: &str) {
         self.lines += line;
-        self.has_unsaved |= append_to_journal(storage, line).is_err();
+        self.error = append_to_journal(storage, line).err().or(self.error);
     }
 }
 
@@ -36,7 +36,7 @@ fn append_to_journal(storage: &impl Storage, line: &str) -> Result<(), StorageEr
 
 thread_local! {
     pub(super) static RECORDED: RefCell<Recorded> =
-        const { RefCell::new(Recorded { lines: String::new(), has_unsaved: false }) };
+        const { RefCell::new(Recorded { lines: String::new(), error: None }) };
 }
 
 /// Records what the student has just done in the lab or topic `subject`. Does nothing in an embed or in presenter mode,

@@ -8,9 +8,10 @@ use yew::prelude::*;
 
 use super::log::{Activity, from_backup};
 use super::recorder::RECORDED;
-use super::sync::{ActivityState, Trigger};
+use super::sync::ActivityState;
 use crate::progress::storage::{ACTIVITY, LocalStorage, StorageStatus};
 use crate::progress::storage_events::use_storage_listener;
+use crate::progress::synced::Trigger;
 
 thread_local! {
     static STATE: RefCell<ActivityState> = RefCell::default();
@@ -18,11 +19,11 @@ thread_local! {
 
 fn sync(trigger: Trigger) {
     let now = browser::now_ms() as u64;
-    STATE.with_borrow_mut(|state| *state = state.sync(&LocalStorage, &RECORDED.take(), trigger, now));
+    STATE.with_borrow_mut(|state| state.sync(&LocalStorage, &RECORDED.take(), trigger, now));
 }
 
 fn current() -> Rc<Activity> {
-    STATE.with_borrow(|state| state.activity.clone())
+    STATE.with_borrow(|state| state.activity.value.clone())
 }
 
 /// Returns the activity log, which is empty while prerendering. It is read before the first render, and again whenever
@@ -30,7 +31,7 @@ fn current() -> Rc<Activity> {
 #[hook]
 pub fn use_activity() -> Rc<Activity> {
     let update = use_force_update();
-    use_state(|| browser::IS_BROWSER.then(|| sync(Trigger::ThisTab)));
+    use_state(|| browser::IS_BROWSER.then(|| sync(Trigger::Refresh)));
     use_storage_listener(move || {
         sync(Trigger::OtherTab);
         update.force_update();
@@ -40,12 +41,12 @@ pub fn use_activity() -> Rc<Activity> {
 
 /// Returns whether the activity log was saved when it was last synchronised.
 pub fn storage_status() -> StorageStatus {
-    STATE.with_borrow(|state| state.status)
+    STATE.with_borrow(|state| state.activity.status)
 }
 
 /// Returns the activity log's lines for a backup, including quarantined ones.
 pub fn to_backup() -> String {
-    sync(Trigger::ThisTab);
+    sync(Trigger::Refresh);
     current().to_backup(&storage::read(&ACTIVITY.quarantine_key()).ok().flatten().unwrap_or_default())
 }
 
@@ -62,10 +63,7 @@ pub fn import(backup: &str) -> Result<(), u32> {
 
 /// Deletes the activity log. Other tabs follow once the review log's deletion marker has been written.
 pub fn delete_all() {
-    for (key, _) in ACTIVITY.read_all(&LocalStorage).unwrap_or_default() {
-        let _ = storage::remove(&key);
-    }
-    let _ = storage::remove(&ACTIVITY.quarantine_key());
+    ACTIVITY.delete(&LocalStorage);
     RECORDED.take();
     STATE.take();
 }

@@ -1,83 +1,66 @@
-//! Reconciles one tab's activity log with localStorage, by the same rules as `tab_sync` uses for reviews.
+//! One tab's copy of the activity log.
 
 use std::rc::Rc;
 
-use faultline_platform::browser::storage::StorageError;
-
 use super::log::{Activity, Entry, Kind};
 use super::recorder::Recorded;
-use crate::progress::storage::{ACTIVITY, Storage, StorageStatus};
+use crate::progress::storage::{ACTIVITY, Storage, StorageStatus, StoredDocument};
+use crate::progress::synced::{Synced, SyncedDocument, Trigger};
 use crate::progress::tab_sync::DELETED_AT_KEY;
 
-/// One tab's copy of the activity log.
-#[derive(Debug, Clone)]
+impl SyncedDocument for Activity {
+    const KEYS: &'static StoredDocument = &ACTIVITY;
+    const IS_CRDT: bool = true;
+
+    fn read(&mut self, text: &str) -> Result<String, u32> {
+        self.merge_text(text)
+    }
+
+    fn write(&self) -> String {
+        self.to_text()
+    }
+
+    fn reconcile(own: &Synced<Self>, stored: Option<Self>) -> Self {
+        let mut merged = stored.unwrap_or_default();
+        merged.join(&own.value);
+        merged
+    }
+}
+
+#[derive(Debug, Default)]
 pub struct ActivityState {
-    pub activity: Rc<Activity>,
-    pub status: StorageStatus,
+    pub activity: Synced<Activity>,
     /// The time of the last "Delete all progress" that this tab has seen.
     deleted_at: Option<u64>,
 }
 
-impl Default for ActivityState {
-    fn default() -> ActivityState {
-        ActivityState { activity: Rc::default(), status: StorageStatus::NotLoaded, deleted_at: None }
-    }
-}
-
-/// The reason for a synchronisation.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Trigger<'a> {
-    /// This tab has opened a page or is making a backup.
-    ThisTab,
-    /// Another tab has written. That tab may still be appending to the journal, and this tab's view of storage may lag
-    /// behind, so the journal is left in place.
-    OtherTab,
-    /// This text is being restored from a backup.
-    Import(&'a str),
-}
-
 impl ActivityState {
-    /// Merges this state, storage, the `recorded` lines and any imported text, and writes back if storage lacks
-    /// anything. `now` is Unix time in milliseconds.
-    pub fn sync(&self, storage: &dyn Storage, recorded: &Recorded, trigger: Trigger, now: u64) -> ActivityState {
-        let mut activity = (*self.activity).clone();
-        let _ = activity.merge_text(&recorded.lines);
+    /// Adds the `recorded` lines, and synchronises with storage. `now` is Unix time in milliseconds.
+    pub fn sync(&mut self, storage: &dyn Storage, recorded: &Recorded, trigger: Trigger, now: u64) {
+        let new_results = self.new_results(recorded);
+        let own = Rc::make_mut(&mut self.activity.value);
+        let _ = own.merge_text(&recorded.lines);
+        if let Some(error) = recorded.error {
+            self.activity.status = StorageStatus::MemoryOnly(error);
+        }
 
         let deleted_at = storage.read(DELETED_AT_KEY).ok().flatten().and_then(|at| at.parse::<u64>().ok());
         // Progress has been deleted since the last sync, so only what has been done since then stays.
         if deleted_at != self.deleted_at {
-            activity.entries.retain(|entry| Some(entry.at) > deleted_at && entry.at <= now);
+            own.entries.retain(|entry| Some(entry.at) > deleted_at && entry.at <= now);
+            self.deleted_at = deleted_at;
         }
 
-        let imported = if let Trigger::Import(text) = trigger { text } else { "" };
-        let corrupt = activity.merge_text(imported).unwrap_or_default();
-
-        let Ok(texts) = ACTIVITY.read_all(storage) else {
-            let status = StorageStatus::MemoryOnly(StorageError::Blocked);
-            return ActivityState { activity: Rc::new(activity), status, deleted_at };
-        };
-        let mut stored = Activity::default();
-        let mut report = ACTIVITY.load(&texts, &mut |text| stored.merge_text(text));
-        report.corrupt += &corrupt;
-        activity.join(&stored);
-
-        // A step from a clock that was ahead would otherwise hide later steps. Other entries keep their times, since it
-        // may be today's clock that is wrong.
-        for step in activity.entries.iter_mut().filter(|entry| entry.kind == Kind::Step) {
-            step.at = step.at.min(now);
-        }
-        for result in self.new_results(recorded) {
-            supersede_future_result(&mut activity, result, now);
-        }
-
-        // If storage is empty, the user may have cleared site data on purpose. Write back only after new activity.
-        let has_new =
-            recorded.has_unsaved || !imported.is_empty() || matches!(self.status, StorageStatus::MemoryOnly(_));
-        let is_storage_behind = activity != stored && (has_new || !texts.is_empty());
-        let cleans_up = report.needs_cleanup() && trigger != Trigger::OtherTab;
-        let written =
-            if is_storage_behind || cleans_up { ACTIVITY.save(storage, &report, &activity.to_text()) } else { Ok(()) };
-        ActivityState { activity: Rc::new(activity), status: report.status(written), deleted_at }
+        self.activity.sync(storage, trigger, |activity| {
+            // A step from a clock that was ahead would otherwise hide later steps. Other entries keep their times, since
+            // it may be today's clock that is wrong.
+            for step in activity.entries.iter_mut().filter(|entry| entry.kind == Kind::Step) {
+                step.at = step.at.min(now);
+            }
+            for result in new_results {
+                supersede_future_result(activity, result, now);
+            }
+        });
     }
 
     /// Lists the results among the `recorded` lines, oldest first. An exam records its results again whenever it is
@@ -88,7 +71,7 @@ impl ActivityState {
 
         let mut results = log.entries;
         results.retain(|entry| matches!(entry.kind, Kind::Right | Kind::Wrong));
-        results.retain(|entry| !self.activity.entries.contains(entry));
+        results.retain(|entry| !self.activity.value.entries.contains(entry));
         results.sort_by_key(|entry| entry.at);
         results
     }
@@ -106,6 +89,7 @@ fn supersede_future_result(activity: &mut Activity, result: Entry, now: u64) {
 #[cfg(test)]
 mod tests {
     use expect_test::expect;
+    use faultline_platform::browser::storage::StorageError;
 
     use super::*;
     use crate::testing::{FakeStorage, activity};
@@ -124,8 +108,8 @@ mod tests {
         }
 
         fn sync(&mut self, disk: &FakeStorage) -> Activity {
-            self.state = self.state.sync(&disk.view(), &std::mem::take(&mut self.recorded), Trigger::ThisTab, NOW);
-            (*self.state.activity).clone()
+            self.state.sync(&disk.view(), &std::mem::take(&mut self.recorded), Trigger::Refresh, NOW);
+            (*self.state.activity.value).clone()
         }
     }
 
@@ -170,7 +154,7 @@ mod tests {
         tab.record(&disk.view(), "story,cap,,1");
         tab.sync(&disk);
         assert_eq!(tab.sync(&disk), activity("story,cap,,1"));
-        assert_eq!(tab.state.status, StorageStatus::MemoryOnly(StorageError::Blocked));
+        assert_eq!(tab.state.activity.status, StorageStatus::MemoryOnly(StorageError::Blocked));
     }
 
     #[test]
@@ -179,7 +163,7 @@ mod tests {
         disk.bytes_max.replace(Some(0));
         tab.record(&disk.view(), "story,cap,,1");
         tab.sync(&disk);
-        assert_eq!(tab.state.status, StorageStatus::MemoryOnly(StorageError::Full));
+        assert_eq!(tab.state.activity.status, StorageStatus::MemoryOnly(StorageError::Full));
         disk.bytes_max.replace(None);
         tab.sync(&disk);
         assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1"));
@@ -191,7 +175,7 @@ mod tests {
         let (disk, mut tab) = (FakeStorage::with(&[("faultline.activity", newer)]), Tab::default());
         tab.record(&disk.view(), "story,cap,,1");
         tab.sync(&disk);
-        assert_eq!(tab.state.status, StorageStatus::NewerVersion(2));
+        assert_eq!(tab.state.activity.status, StorageStatus::NewerVersion(2));
         assert_eq!(Tab::default().sync(&disk), activity("story,cap,,1"));
         assert_eq!(disk.texts.borrow()["faultline.activity"], newer);
     }
@@ -222,8 +206,8 @@ mod tests {
         let (disk, mut tab) = (FakeStorage::with(&[("faultline.activity", "step,cap,5,999\n")]), Tab::default());
         tab.sync(&disk);
         tab.record(&disk.view(), "step,cap,2,101");
-        let state = tab.state.sync(&disk.view(), &tab.recorded, Trigger::ThisTab, 102);
-        assert_eq!(*state.activity, activity("step,cap,2,101"));
+        tab.state.sync(&disk.view(), &tab.recorded, Trigger::Refresh, 102);
+        assert_eq!(*tab.state.activity.value, activity("step,cap,2,101"));
     }
 
     #[test]

@@ -87,10 +87,13 @@ impl BalancingConfig {
 
 impl BalancingConfig {
     /// The value of `do=`.
-    pub const PRESS_LIST: PressListSetting<Self, Press> = PressListSetting {
+    pub const PRESS_LIST: PressListSetting<Self, TimedPress> = PressListSetting {
         lens: lens!(presses),
-        parse: |item| parse_press(item).ok_or_else(|| invalid_press(item)),
-        format: |press| format!("{} {}", choice_name(press.verb, VERBS), press.server + 1),
+        max: PRESSES_MAX,
+        add: |_, presses, item| {
+            parse_press(item).map(|timed| press_list::insert(presses, timed)).ok_or_else(|| invalid_press(item))
+        },
+        format: |timed| timed.format(&format!("{} {}", choice_name(timed.press.verb, VERBS), timed.press.server + 1)),
     };
 }
 

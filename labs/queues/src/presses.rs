@@ -3,8 +3,9 @@
 use std::fmt;
 use std::ops::Range;
 
+use faultline_lab_kit::lens;
 use faultline_lab_kit::page_state::PressableConfig;
-use faultline_lab_kit::settings::setting::{Control, SettingValue};
+use faultline_lab_kit::settings::press_list::PressListSetting;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
 
@@ -65,33 +66,13 @@ impl fmt::Display for Press {
 pub struct PressList(Vec<Press>);
 
 impl PressList {
-    /// Returns the valid presses, and a message for each of the others.
-    fn parse(text: &str, count: u8) -> (PressList, Vec<String>) {
-        let mut list = PressList::default();
-        let mut errors = Vec::new();
-        for item in text.split(';').map(str::trim).filter(|item| !item.is_empty()) {
-            match Press::parse(item, count) {
-                Ok(press) if list.position(press).is_some() => {
-                    errors.push(format!("`{press}` repeats an earlier press, so keep only one of them"));
-                }
-                Ok(press) => list.0.push(press),
-                Err(error) => errors.push(error),
-            }
-        }
-        (list, errors)
-    }
-
-    fn position(&self, press: Press) -> Option<usize> {
-        self.0.iter().position(|earlier| earlier.has_same_target(press))
-    }
-
     pub fn as_slice(&self) -> &[Press] {
         &self.0
     }
 
     /// Adds a press. A second move replaces the first, and any other press undoes its twin.
     pub fn apply(&mut self, press: Press) {
-        match (self.position(press), press) {
+        match (self.0.iter().position(|earlier| earlier.has_same_target(press)), press) {
             (None, _) => self.0.push(press),
             (Some(earlier), Press::Move { .. }) => self.0[earlier] = press,
             (Some(earlier), Press::Slow { .. } | Press::Server) => {
@@ -113,34 +94,19 @@ impl PressList {
     }
 }
 
-/// The value of `do=`. Only the picture edits it.
-pub struct PressListSetting;
+impl QueuesConfig {
+    /// The value of `do=`.
+    pub const PRESS_LIST: PressListSetting<Self, Press> =
+        PressListSetting { lens: lens!(presses.0), max: usize::MAX, add: add_press, format: Press::to_string };
+}
 
-impl SettingValue<QueuesConfig> for PressListSetting {
-    fn read(&self, config: &mut QueuesConfig, text: &str) -> Result<(), String> {
-        let (presses, errors) = PressList::parse(text, config.count);
-        if let Some(error) = errors.into_iter().next() {
-            return Err(error);
-        }
-        config.presses = presses;
-        Ok(())
+fn add_press(config: &QueuesConfig, presses: &mut Vec<Press>, text: &str) -> Result<(), String> {
+    let press = Press::parse(text, config.count)?;
+    if presses.iter().any(|earlier| earlier.has_same_target(press)) {
+        return Err(format!("`{press}` repeats an earlier press, so keep only one of them"));
     }
-
-    fn read_lenient(&self, config: &mut QueuesConfig, text: &str, warn: &mut dyn FnMut(String)) {
-        let (presses, errors) = PressList::parse(text, config.count);
-        config.presses = presses;
-        for error in errors {
-            warn(format!("{error}; ignored"));
-        }
-    }
-
-    fn write(&self, config: &QueuesConfig) -> String {
-        config.presses.0.iter().map(Press::to_string).collect::<Vec<_>>().join(";")
-    }
-
-    fn control(&self, _: &QueuesConfig) -> Control {
-        Control::Hidden
-    }
+    presses.push(press);
+    Ok(())
 }
 
 impl PressableConfig for QueuesConfig {

@@ -15,7 +15,7 @@ use faultline_platform::query::QueryParams;
 use faultline_platform::query_values::{Choices, parse_builtin};
 
 use super::example::{COUNT_MAX, COUNT_MIN, Pattern};
-use super::presses::{PressList, PressListSetting};
+use super::presses::PressList;
 
 /// How requests are queued for multiple servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -197,7 +197,7 @@ impl Config for QueuesConfig {
     const SETTINGS: &'static [Setting<Self>] = &[
         row("example", "Arrivals", &ChoiceSetting { lens: lens!(example), choices: EXAMPLES, name: example_label }),
         row("count", "Requests a second", &SliderSetting { lens: COUNT_LENS, min: COUNT_MIN, max: |_| COUNT_MAX }),
-        row("do", "Changes in the picture", &PressListSetting),
+        row("do", "Changes in the picture", &Self::PRESS_LIST),
         row("busy", "Utilisation (%)", &IntegerSetting { lens: BUSY_LENS, min: 5, max: 120, stops: BUSY }),
         queue_settings::load(),
         row("n", "Servers", &IntegerSetting { lens: lens!(n), min: 1, max: SERVERS_MAX as u32, stops: SERVERS }),

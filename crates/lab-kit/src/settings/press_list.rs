@@ -1,4 +1,4 @@
-//! A list of timed presses as the value of a setting: `do=2s stall;6s resume`.
+//! A list of presses as the value of a setting: `do=2s stall;6s resume`, or without times `do=get cat;edit cat`.
 
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::from_millionths;
@@ -6,7 +6,7 @@ use faultline_platform::query::truncate;
 
 use super::setting::{Control, Lens, SettingValue};
 
-/// The most presses that a run may have.
+/// The most timed presses that a run may have.
 pub const PRESSES_MAX: usize = 40;
 
 /// A press in a lab's picture, with its time.
@@ -14,6 +14,13 @@ pub const PRESSES_MAX: usize = 40;
 pub struct TimedPress<P> {
     pub at: Tick,
     pub press: P,
+}
+
+impl<P> TimedPress<P> {
+    /// Formats the time, followed by the press's `name`.
+    pub fn format(&self, name: &str) -> String {
+        format!("{}s {name}", from_millionths(self.at.0 as i64))
+    }
 }
 
 /// Adds a press to a list that is in order of time, after any others at the same time.
@@ -24,28 +31,28 @@ pub fn insert<P>(presses: &mut Vec<TimedPress<P>>, new: TimedPress<P>) {
 
 /// Codec for a list of presses, which only the picture edits.
 pub struct PressListSetting<C, P> {
-    pub lens: Lens<C, Vec<TimedPress<P>>>,
-    /// Parses one press with its time.
-    pub parse: fn(&str) -> Result<TimedPress<P>, String>,
-    /// Formats one press without its time.
+    pub lens: Lens<C, Vec<P>>,
+    /// The most presses that the list may have.
+    pub max: usize,
+    pub add: AddPress<C, P>,
     pub format: fn(&P) -> String,
 }
 
+/// Parses one press, and adds it to those before it.
+pub type AddPress<C, P> = fn(&C, &mut Vec<P>, &str) -> Result<(), String>;
+
 impl<C, P> PressListSetting<C, P> {
-    /// Returns the valid presses in order of time, and what is wrong with the others.
-    pub fn parse_list(&self, text: &str) -> (Vec<TimedPress<P>>, Vec<String>) {
+    /// Returns the valid presses, and what is wrong with the others.
+    pub fn parse_list(&self, config: &C, text: &str) -> (Vec<P>, Vec<String>) {
         let mut presses = Vec::new();
         let mut errors = Vec::new();
         for item in text.split(';').map(str::trim).filter(|item| !item.is_empty()) {
-            if presses.len() == PRESSES_MAX {
+            if presses.len() == self.max {
                 let first = truncate(item);
-                errors.push(format!("a run has at most {PRESSES_MAX} presses, so remove those from `{first}` on"));
+                errors.push(format!("a run has at most {} presses, so remove those from `{first}` on", self.max));
                 break;
             }
-            match (self.parse)(item) {
-                Ok(timed) => insert(&mut presses, timed),
-                Err(error) => errors.push(error),
-            }
+            errors.extend((self.add)(config, &mut presses, item).err());
         }
         (presses, errors)
     }
@@ -53,7 +60,7 @@ impl<C, P> PressListSetting<C, P> {
 
 impl<C, P> SettingValue<C> for PressListSetting<C, P> {
     fn read(&self, config: &mut C, text: &str) -> Result<(), String> {
-        let (presses, errors) = self.parse_list(text);
+        let (presses, errors) = self.parse_list(config, text);
         if let Some(error) = errors.into_iter().next() {
             return Err(error);
         }
@@ -62,7 +69,7 @@ impl<C, P> SettingValue<C> for PressListSetting<C, P> {
     }
 
     fn read_lenient(&self, config: &mut C, text: &str, warn: &mut dyn FnMut(String)) {
-        let (presses, errors) = self.parse_list(text);
+        let (presses, errors) = self.parse_list(config, text);
         (self.lens.set)(config, presses);
         for error in errors {
             warn(format!("{error}; ignored"));
@@ -70,9 +77,7 @@ impl<C, P> SettingValue<C> for PressListSetting<C, P> {
     }
 
     fn write(&self, config: &C) -> String {
-        let write =
-            |timed: &TimedPress<P>| format!("{}s {}", from_millionths(timed.at.0 as i64), (self.format)(&timed.press));
-        (self.lens.get)(config).iter().map(write).collect::<Vec<_>>().join(";")
+        (self.lens.get)(config).iter().map(self.format).collect::<Vec<_>>().join(";")
     }
 
     fn control(&self, _: &C) -> Control {

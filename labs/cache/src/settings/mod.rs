@@ -21,7 +21,7 @@ use faultline_platform::format::{counted, format_thousands};
 use faultline_platform::query::truncate;
 use faultline_platform::query_values::{Choices, parse_count, parse_integer};
 
-use self::presses::{CROWD, PressesSetting};
+use self::presses::CROWD;
 use super::strings;
 
 const N_KEYS_MAX: u32 = 100_000;
@@ -147,6 +147,9 @@ impl Default for CacheConfig {
 }
 
 impl CacheConfig {
+    /// The playhead.
+    pub const AT: Lens<Self, Tick> = lens!(at);
+
     /// Returns the request workload.
     pub fn workload(&self) -> Workload {
         Workload { n_keys: self.n_keys, zipf: self.zipf, access_pattern: self.access_pattern, seed: self.seed }
@@ -405,7 +408,7 @@ impl Config for CacheConfig {
             &BoolSetting { lens: lens!(invalidates), is_inverted: false },
         ),
         row("users", "Who asks next", &ChoiceSetting { lens: lens!(n_users), choices: USERS, name: users_label }),
-        row("do", "Requests and edits in the picture", &PressesSetting),
+        row("do", "Requests and edits in the picture", &Self::PRESS_LIST),
         row(
             "typed",
             "Your requests",
@@ -429,7 +432,7 @@ impl Config for CacheConfig {
             &DurationSetting { lens: lens!(time_to_live), min: Tick::MILLISECOND, max: Tick::DAY },
         ),
         row("seed", "Seed", &SeedSetting { lens: lens!(seed) }).advanced("more"),
-        state_row("at", &DurationSetting { lens: lens!(at), min: Tick::ZERO, max: END }),
+        state_row("at", &DurationSetting { lens: Self::AT, min: Tick::ZERO, max: END }),
     ];
 
     const SERVICE_INPUTS: Option<&'static ServiceInputs<Self>> = Some(&SERVICE_INPUTS);

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use faultline_lab_kit::lens;
 use faultline_lab_kit::page_state::PressableConfig;
-use faultline_lab_kit::settings::setting::{Control, SettingValue};
+use faultline_lab_kit::settings::press_list::PressListSetting;
 use faultline_model::topics::caching::cache_aside::Operation;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::truncate;
@@ -19,6 +20,14 @@ pub const CROWD: u32 = 12;
 pub const PRESSES_MAX: usize = 100;
 
 impl CacheConfig {
+    /// The value of `do=`.
+    pub const PRESS_LIST: PressListSetting<Self, Operation> = PressListSetting {
+        lens: lens!(presses),
+        max: PRESSES_MAX,
+        add: |_, presses, item| parse_press(item).map(|press| presses.push(press)),
+        format: |press| format_press(*press),
+    };
+
     /// Returns the number of requests and edits in the picture of the slots.
     pub fn n_operations(&self) -> usize {
         if self.view == CacheView::Typed { self.requests().1.len() } else { self.presses.len() }
@@ -47,51 +56,6 @@ impl PressableConfig for CacheConfig {
             CacheView::ColdStart | CacheView::Policies => {}
         }
         start_of(n_before)..start_of(self.n_operations())
-    }
-}
-
-/// The list of presses, which only the picture edits.
-pub struct PressesSetting;
-
-impl SettingValue<CacheConfig> for PressesSetting {
-    fn read(&self, config: &mut CacheConfig, text: &str) -> Result<(), String> {
-        let presses = items(text).map(parse_press).collect::<Result<Vec<_>, _>>()?;
-        check_length(&presses)?;
-        config.presses = presses;
-        Ok(())
-    }
-
-    fn read_lenient(&self, config: &mut CacheConfig, text: &str, warn: &mut dyn FnMut(String)) {
-        config.presses.clear();
-        for item in items(text) {
-            match parse_press(item) {
-                Ok(press) => config.presses.push(press),
-                Err(error) => warn(format!("{error}; skipped")),
-            }
-        }
-        if let Err(error) = check_length(&config.presses) {
-            warn(format!("{error}; used the first {PRESSES_MAX}"));
-            config.presses.truncate(PRESSES_MAX);
-        }
-    }
-
-    fn write(&self, config: &CacheConfig) -> String {
-        config.presses.iter().copied().map(format_press).collect::<Vec<_>>().join(";")
-    }
-
-    fn control(&self, _: &CacheConfig) -> Control {
-        Control::Hidden
-    }
-}
-
-fn items(text: &str) -> impl Iterator<Item = &str> {
-    text.split(';').map(str::trim).filter(|item| !item.is_empty())
-}
-
-fn check_length(presses: &[Operation]) -> Result<(), String> {
-    match presses.len() {
-        0..=PRESSES_MAX => Ok(()),
-        n => Err(format!("expected at most {PRESSES_MAX} requests and edits, not {n}")),
     }
 }
 
@@ -134,15 +98,15 @@ mod tests {
             "show=photos&do=get  cat; get dog;edit cat x12;;get moon x12;edit tree",
             expect![[r#"
                 show=photos&do=get+cat;get+moon+x12;edit+tree
-                do: expected cat, boat, tree or moon, not `dog`; skipped
-                do: expected `get cat`, `get cat x12` or `edit cat`, not `edit cat x12`; skipped"#]],
+                do: expected cat, boat, tree or moon, not `dog`; ignored
+                do: expected `get cat`, `get cat x12` or `edit cat`, not `edit cat x12`; ignored"#]],
         );
     }
 
     #[test]
     fn a_long_list_is_cut_with_a_warning_and_takes_no_more_presses() {
         let (mut config, warnings) = CacheConfig::from_query(&format!("show=photos&do={}", "get+cat;".repeat(101)));
-        assert_eq!(warnings[0].message, "expected at most 100 requests and edits, not 101; used the first 100");
+        assert_eq!(warnings[0].message, "a run has at most 100 presses, so remove those from `get cat` on; ignored");
         let effect = config.press(&Operation::write(0), Tick::ZERO);
         assert_eq!(config.presses, [Operation::read(0, 1); PRESSES_MAX]);
         assert!(effect.is_empty() && effect.end <= END);

@@ -117,10 +117,11 @@ pub fn fallback_spans(presses: &[TimedPress]) -> Vec<Range<Tick>> {
 
 impl StormConfig {
     /// The value of `do=`.
-    pub const PRESS_LIST: PressListSetting<Self, Press> = PressListSetting {
+    pub const PRESS_LIST: PressListSetting<Self, TimedPress> = PressListSetting {
         lens: lens!(presses),
-        parse: parse_press,
-        format: |press| choice_name(*press, NAMES).to_owned(),
+        max: PRESSES_MAX,
+        add: |_, presses, item| parse_press(item).map(|timed| press_list::insert(presses, timed)),
+        format: |timed| timed.format(choice_name(timed.press, NAMES)),
     };
 }
 
@@ -176,7 +177,8 @@ mod tests {
             do: expected stall, resume, fallback on, fallback off, not `crash`; ignored
             do: expected a duration from 0s to 15m, not `2h`; ignored"#]],
         );
-        let (presses, errors) = StormConfig::PRESS_LIST.parse_list(&"1s stall;".repeat(PRESSES_MAX + 2));
+        let too_many = "1s stall;".repeat(PRESSES_MAX + 2);
+        let (presses, errors) = StormConfig::PRESS_LIST.parse_list(&StormConfig::default(), &too_many);
         assert_eq!(presses.len(), PRESSES_MAX);
         assert_eq!(errors, ["a run has at most 40 presses, so remove those from `1s stall` on"]);
     }

@@ -47,7 +47,8 @@ pub fn AlarmLab() -> Html {
         PreparedRun { trace_index: trace_index(run, &outcome), metrics: Rc::new(metrics), renderer, outcome }
     });
     let rest = use_rest(&REST, &layout);
-    let page = use_timeline_page(&session, layout, &prepared.trace_index, &PAGE_SPEC);
+    let timeline = Rc::new(vec![prepared.trace_index.clone()]);
+    let page = use_timeline_page(&session, layout, &prepared.trace_index, timeline, &PAGE_SPEC);
 
     let playhead = &page.playhead;
     let is_predicting = session.mode().is_asking_alone();

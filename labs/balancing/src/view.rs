@@ -2,8 +2,9 @@
 
 use faultline_lab_kit::controls::service_form::service_controls;
 use faultline_lab_kit::editing::presses::Presses;
+use faultline_lab_kit::frame::{self, PageSlots};
 use faultline_lab_kit::lazy_rest;
-use faultline_lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
+use faultline_lab_kit::run_pages::queue_page::use_queue_page;
 use faultline_platform::content::ViewOption;
 use faultline_platform::jobs::{self, use_job};
 use faultline_ui::lazy::RenderFn;
@@ -72,16 +73,15 @@ pub fn BalancingLab() -> Html {
         Callback::from(move |at| next_decision(run.result(policy), at))
     };
     let controls = service_controls(&page.session, &["rule", "trouble", "check", "busy", "news"]);
-    page.view(QueuePageSpec {
-        run: run.clone(),
+    let slots = PageSlots {
         picture,
         clock: (!is_about_limits).then(|| clip_clock(&clip, Some(StepButton { label: "Next request", next }))),
-        playhead: None,
-        caption,
-        fingerprint: &|| run.fingerprint(),
-        is_settled: job.is_settled,
-        progress_bar,
+        caption: frame::caption(&caption),
+        fingerprint: Some(&|| run.fingerprint()),
+        is_stale: !job.is_settled,
+        progress: progress_bar,
         controls,
-        play_prompt: None,
-    })
+        ..PageSlots::default()
+    };
+    page.view(run.clone(), slots)
 }

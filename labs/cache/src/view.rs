@@ -8,9 +8,9 @@ use faultline_lab_kit::controls::{Controls, service_form};
 use faultline_lab_kit::editing::presses::Presses;
 use faultline_lab_kit::frame::PageSlots;
 use faultline_lab_kit::layout::{LabLayout, Tab, pending_picture, use_layout, use_prerendered_view};
-use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
+use faultline_lab_kit::run_pages::timeline_page::use_playback;
 use faultline_lab_kit::{frame, lazy_rest};
 use faultline_model::topics::caching::cold_start::ColdStartOutcome;
 use faultline_model::units::tick::Tick;
@@ -18,9 +18,8 @@ use faultline_platform::jobs::{self, use_job, use_job_if};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::button;
-use faultline_viz::playback::Place;
 use faultline_viz::playback::transport::finite_transport;
-use faultline_viz::playback::{Playhead, Timeline, animated, use_timeline};
+use faultline_viz::playback::{Playhead, Timeline, animated};
 use yew::prelude::*;
 
 use super::picture::charts::ChartProps;
@@ -78,7 +77,7 @@ pub fn CacheLab() -> Html {
     let cold_start_timeline = use_memo((), |()| vec![trace_index()]);
     let timeline: Rc<dyn Timeline> =
         if has_slots { Rc::new(Operations(config.n_operations())) } else { cold_start_timeline.clone() };
-    let playhead = use_playhead(&session, timeline);
+    let playhead = use_playback(&session, timeline, &CacheConfig::AT);
     let prerendered = use_prerendered_view();
 
     let page = PageSlots {
@@ -153,17 +152,6 @@ fn play_prompt(view: CacheView) -> Option<&'static str> {
             Some("Type your own requests, or press “get” to add one. Then play the run, or step through it.")
         }
     }
-}
-
-/// Plays `timeline`, and keeps the time at which it pauses in the URL.
-#[hook]
-fn use_playhead(session: &CacheSession, timeline: Rc<dyn Timeline>) -> Playhead {
-    let on_pause = {
-        let session = session.clone();
-        Callback::from(move |Place { at, .. }| session.update_view_state(move |config| config.at = at))
-    };
-    let playhead = use_timeline(timeline, session.config.at, &on_pause);
-    use_autoplay(session, playhead)
 }
 
 /// Returns the picture of the slots and its caption, which both follow the playhead frame by frame.

@@ -7,7 +7,7 @@ use faultline_lab_kit::layout::use_layout;
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
-use faultline_lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
+use faultline_lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use faultline_model::topics::kubernetes::Incident;
 use faultline_platform::{browser, embed};
 use faultline_ui::lazy::RenderFn;
@@ -56,7 +56,7 @@ pub fn HealingLab() -> Html {
     let memo_key = (config.run, config.script.clone(), layout.viewport.is_narrow);
     let prepared = use_memo(memo_key, |(.., is_narrow)| PreparedRun::new(config, *is_narrow));
     let rest = use_rest(&REST, &layout);
-    let page = use_paced_timeline_page(&session, layout, &prepared.trace_index, prepared.pace.clone(), &PAGE_SPEC);
+    let page = use_timeline_page(&session, layout, &prepared.trace_index, prepared.pace.clone(), &PAGE_SPEC);
     let playhead = &page.playhead;
     use_running_timers(playhead);
 

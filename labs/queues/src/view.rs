@@ -5,12 +5,12 @@ use std::rc::Rc;
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::service_form::service_controls;
 use faultline_lab_kit::editing::presses::Presses;
-use faultline_lab_kit::frame::squared;
+use faultline_lab_kit::frame::{self, PageSlots, squared};
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_lab_kit::run_pages::queue_page::{QueuePageSpec, use_queue_page};
+use faultline_lab_kit::run_pages::queue_page::use_queue_page;
 use faultline_model::units::tick::Tick;
 use faultline_platform::jobs::{self, use_job, use_job_if};
 use faultline_ui::lazy::RenderFn;
@@ -70,37 +70,26 @@ pub fn QueuesLab() -> Html {
     let sweep = if sweep.is_settled { sweep.output } else { None };
 
     let view = RunView { session: &session, playhead: &playhead, is_narrow: page.layout.viewport.is_narrow };
-    let Parts { picture, caption, controls, play_prompt } = match (example, &long_run) {
+    let slots = match (example, &long_run) {
         (Some(example), _) => view.example(example, &drag),
         (None, Some(run)) => view.long_run(run.clone(), sweep),
         (None, None) => return page.pending(progress_bar),
     };
-    page.view(QueuePageSpec {
-        run: tab_run,
-        picture,
+    let slots = PageSlots {
         clock: Some(clip_clock(&playhead, None)),
         playhead: Some(playhead),
-        caption,
-        fingerprint: &|| fingerprint(config, long_run.as_deref()),
-        is_settled,
-        progress_bar,
-        controls,
-        play_prompt,
-    })
+        fingerprint: Some(&|| fingerprint(config, long_run.as_deref())),
+        is_stale: !is_settled,
+        progress: progress_bar,
+        ..slots
+    };
+    page.view(tab_run, slots)
 }
 
 /// Returns the fingerprint of the run on screen: the long run if there is one, or else the example.
 pub fn fingerprint(config: &QueuesConfig, long_run: Option<&QueuesRun>) -> String {
     let of_example = || ExampleRun::new(config).map(|example| example.fingerprint()).unwrap_or_default();
     long_run.map_or_else(of_example, |run| run.outcome.fingerprint_text())
-}
-
-/// The parts of the page that differ between an example and the long run.
-struct Parts {
-    picture: Html,
-    caption: String,
-    controls: Controls,
-    play_prompt: Option<&'static str>,
 }
 
 /// What both kinds of run need in order to be shown.
@@ -114,7 +103,7 @@ const PLAY_LONG_RUN: &str =
     "Raise the [utilisation](term:utilisation) and watch the waits grow. Then add servers: traffic grows with them.";
 
 impl RunView<'_> {
-    fn example(&self, example: ExampleRun, drag: &ArrivalDrag) -> Parts {
+    fn example(&self, example: ExampleRun, drag: &ArrivalDrag) -> PageSlots<'static> {
         let RunView { session, playhead, is_narrow } = *self;
         let mode = session.mode();
         let presses = Presses::new(session, Some(playhead));
@@ -129,14 +118,14 @@ impl RunView<'_> {
         };
         let is_asking = mode.is_asking();
         let shown_time = move |now| if is_asking { Tick::ZERO } else { now };
-        let caption = example_text::caption(&example, shown_time(playhead.at));
+        let caption = frame::caption(&example_text::caption(&example, shown_time(playhead.at)));
         let svg = animated(playhead, move |now| example_svg::render(&scene, shown_time(now)));
         let mover = Mover { example, session: session.clone(), playhead: playhead.clone() };
         let controls = Controls { lacks: &[Tab::Run], ..Controls::default().fields(session, &["example", "count"]) };
-        Parts { picture: drag.view(svg, mover, is_narrow), caption, controls, play_prompt: None }
+        PageSlots { picture: drag.view(svg, mover, is_narrow), caption, controls, ..PageSlots::default() }
     }
 
-    fn long_run(&self, run: Rc<QueuesRun>, sweep: Option<Rc<LoadSweep>>) -> Parts {
+    fn long_run(&self, run: Rc<QueuesRun>, sweep: Option<Rc<LoadSweep>>) -> PageSlots<'static> {
         let RunView { session, playhead, is_narrow } = *self;
         let config = &session.config;
         let mode = session.mode();
@@ -161,7 +150,8 @@ impl RunView<'_> {
         controls.result = working_box(&working(&run));
         let scene = LongRunScene { run, sweep, concealed, is_narrow, on_load: self.on_load() };
         let picture = squared(animated(playhead, move |now| long_run_svg::render(&scene, now)));
-        Parts { picture, caption, controls, play_prompt: Some(PLAY_LONG_RUN) }
+        let play_prompt = Some(PLAY_LONG_RUN);
+        PageSlots { picture, caption: frame::caption(&caption), controls, play_prompt, ..PageSlots::default() }
     }
 
     /// Returns the handler that sets the utilisation, unless a question, a lock or the student's own rate forbids that.

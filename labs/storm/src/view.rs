@@ -8,7 +8,7 @@ use faultline_lab_kit::layout::{LabLayout, pending_picture, use_layout};
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
-use faultline_lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_paced_timeline_page};
+use faultline_lab_kit::run_pages::timeline_page::{TimelinePageSpec, TimelineSlots, use_timeline_page};
 use faultline_lab_kit::settings::press_list::PRESSES_MAX;
 use faultline_platform::jobs::{self, use_job};
 use faultline_ui::memo::Identity;
@@ -94,7 +94,7 @@ impl PartialEq for PageProps {
 fn Page(PageProps { session, layout, run, trace_index, progress, is_settled }: &PageProps) -> Html {
     let rest = use_rest(&REST, layout);
     let timeline = run.timeline(trace_index.clone());
-    let page = use_paced_timeline_page(session, layout.clone(), trace_index, timeline, &PAGE_SPEC);
+    let page = use_timeline_page(session, layout.clone(), trace_index, timeline, &PAGE_SPEC);
     let playhead = &page.playhead;
     let picture = pressable_picture(session, layout, run, playhead);
     let limit = if picture.presses.are_offered() { press_limit(&session.config, playhead) } else { "" };

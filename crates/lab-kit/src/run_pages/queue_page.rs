@@ -13,14 +13,15 @@ use faultline_viz::verdicts::{VerdictLine, verdicts};
 use web_sys::Node;
 use yew::prelude::*;
 
-use crate::controls::{Controls, fields};
-use crate::frame::{PageSlots, caption};
+use crate::controls::fields;
+use crate::frame::PageSlots;
 use crate::layout::{LabLayout, pending_picture, use_layout, use_prerendered_view};
 use crate::page_state::session::{Session, use_session};
 use crate::rest::{LazyRest, Rest, use_rest};
 use crate::settings::setting::Config;
 
 pub const GUARANTEES: &str = "Guarantees";
+const CLASS: &str = "queues";
 
 /// Returns a sentence to append to a caption if the measured mean is far from the exact one, in microseconds.
 ///
@@ -36,8 +37,7 @@ pub fn untypical_run(mean: Mean, exact: Option<f64>) -> String {
 pub struct QueuePage<C: Config, R: 'static> {
     pub session: Session<C>,
     pub layout: LabLayout,
-    /// The slots that do not depend on a run.
-    page: PageSlots<'static>,
+    aria_labels: [&'static str; 2],
     prerendered: Option<Node>,
     playhead: Playhead,
     rest: Rest<RenderFn<QueueTabProps<C, R>>>,
@@ -54,25 +54,6 @@ pub struct QueueTabProps<C: Config, R> {
     pub playhead: Playhead,
 }
 
-/// A run and how to display it.
-pub struct QueuePageSpec<'a, R> {
-    pub run: Rc<R>,
-    pub picture: Html,
-    /// The controls that play the run.
-    pub clock: Option<Html>,
-    /// The playhead, if the story and the challenges drive the picture.
-    pub playhead: Option<Playhead>,
-    /// What the settings lead to and why. It may link glossary terms.
-    pub caption: String,
-    pub fingerprint: &'a dyn Fn() -> String,
-    /// Whether the run matches the current settings. If not, `progress_bar` shows the pending run's progress.
-    pub is_settled: bool,
-    pub progress_bar: Html,
-    pub controls: Controls,
-    /// Replaces the lab's sentence in Play mode.
-    pub play_prompt: Option<&'static str>,
-}
-
 /// Creates the page host.
 #[hook]
 pub fn use_queue_page<C: Config, R: 'static>(
@@ -85,42 +66,22 @@ pub fn use_queue_page<C: Config, R: 'static>(
     let prerendered = use_prerendered_view();
     // The guarantees link to no point in time, so this playhead never moves.
     let playhead = use_playhead(&[], Tick::ZERO, &Callback::noop());
-    let page = PageSlots { class: "queues", aria_labels, ..PageSlots::default() };
-    QueuePage { session, layout, page, prerendered, playhead, rest }
+    QueuePage { session, layout, aria_labels, prerendered, playhead, rest }
 }
 
 impl<C: Config, R> QueuePage<C, R> {
     /// Renders the page while the first run is being computed.
-    pub fn pending(self, progress_bar: Html) -> Html {
-        self.layout.view(
-            &self.session,
-            PageSlots { picture: pending_picture(self.prerendered), progress: progress_bar, ..self.page },
-        )
+    pub fn pending(self, progress: Html) -> Html {
+        let slots = PageSlots { picture: pending_picture(self.prerendered), progress, ..PageSlots::default() };
+        self.layout.view(&self.session, PageSlots { class: CLASS, aria_labels: self.aria_labels, ..slots })
     }
 
-    /// Renders the page.
-    pub fn view(self, spec: QueuePageSpec<R>) -> Html {
-        let props = QueueTabProps {
-            session: self.session,
-            layout: self.layout,
-            run: spec.run,
-            is_settled: spec.is_settled,
-            playhead: self.playhead,
-        };
-        let page = PageSlots {
-            fingerprint: Some(spec.fingerprint),
-            is_stale: !spec.is_settled,
-            picture: spec.picture,
-            clock: spec.clock,
-            playhead: spec.playhead,
-            caption: caption(&spec.caption),
-            progress: spec.progress_bar,
-            controls: spec.controls,
-            play_prompt: spec.play_prompt,
-            tabs: self.rest.render(&props),
-            ..self.page
-        };
-        props.layout.view(&props.session, page)
+    /// Renders the page, with the tabs of `run` beside the lab's `slots`.
+    pub fn view(self, run: Rc<R>, slots: PageSlots) -> Html {
+        let QueuePage { session, layout, aria_labels, playhead, rest, .. } = self;
+        let props = QueueTabProps { session, layout, run, is_settled: !slots.is_stale, playhead };
+        let tabs = rest.render(&props);
+        props.layout.view(&props.session, PageSlots { class: CLASS, aria_labels, tabs, ..slots })
     }
 }
 

@@ -69,32 +69,31 @@ pub struct TimelineSlots {
     pub tabs: Html,
 }
 
-/// Creates the page host for the lab on this page.
+/// Plays `timeline` as the mode requires, and saves the playhead in the setting `at` whenever it stops.
 #[hook]
-pub fn use_timeline_page<C: Config>(
+pub fn use_playback<C: Config>(
     session: &Session<C>,
-    layout: LabLayout,
-    trace_index: &Rc<TraceIndex>,
-    spec: &'static TimelinePageSpec<C>,
-) -> TimelinePage {
-    use_paced_timeline_page(session, layout, trace_index, Rc::new(vec![trace_index.clone()]), spec)
+    timeline: Rc<dyn Timeline>,
+    at: &'static Lens<C, Tick>,
+) -> Playhead {
+    let on_stop = {
+        let session = session.clone();
+        Callback::from(move |place: Place| session.update_view_state(move |config| (at.set)(config, place.at)))
+    };
+    let playhead = use_timeline(timeline, (at.get)(&session.config), &on_stop);
+    use_autoplay(session, playhead)
 }
 
-/// Like [`use_timeline_page`], for a run that is played at the pace of `timeline`.
+/// Creates the page host for a run that is played at the pace of `timeline`.
 #[hook]
-pub fn use_paced_timeline_page<C: Config>(
+pub fn use_timeline_page<C: Config>(
     session: &Session<C>,
     layout: LabLayout,
     trace_index: &Rc<TraceIndex>,
     timeline: Rc<dyn Timeline>,
     spec: &'static TimelinePageSpec<C>,
 ) -> TimelinePage {
-    let on_stop = {
-        let session = session.clone();
-        Callback::from(move |Place { at, .. }| session.update_view_state(move |config| (spec.at.set)(config, at)))
-    };
-    let playhead = use_timeline(timeline, (spec.at.get)(&session.config), &on_stop);
-    let playhead = use_autoplay(session, playhead);
+    let playhead = use_playback(session, timeline, &spec.at);
     let permalink = {
         let mut config = session.config.clone();
         let trace_index = trace_index.clone();

@@ -445,7 +445,7 @@ mod tests {
             Search::Order(order) => names(&order),
             Search::NoOrder(Violation { kind: ViolationKind::NotLinearizable(explanation), .. }) => {
                 let Explanation { order, stuck, could_hold, reason } = explanation;
-                let could_hold = super::super::join_or(could_hold.iter().map(Option::as_ref));
+                let could_hold = could_hold.iter().map(super::super::all_of).collect::<Vec<_>>().join(" or ");
                 format!("{} | {stuck} finds {could_hold}: {reason:?}", names(&order))
             }
             other => format!("{other:?}"),

@@ -28,20 +28,20 @@ mod lost_write_oracle;
 pub mod monotonic_reads;
 pub mod one_leader;
 pub mod read_your_writes;
+mod sentence;
 pub mod stale_read;
 #[cfg(test)]
 mod test_history;
 pub mod write_order;
 
 use std::fmt;
-use std::fmt::Write;
 
 pub use causal_past::CausalPast;
+pub use sentence::{ViolationWords, all_of};
 pub use write_order::WriteOrder;
 
-use crate::sim::history::{Operation, ReadValue, Value};
+use crate::sim::history::{Operation, Value};
 use crate::sim::protocol::{Origin, StoredValue};
-use crate::sim::scenario::ms;
 use crate::sim::trace::Recording;
 use crate::units::ids::{OpId, ShortStr};
 use crate::units::tick::Tick;
@@ -189,85 +189,6 @@ impl Verdict {
     }
 }
 
-impl Violation {
-    /// Describes the violation, such as `c1 read x at 5 saw 1, though c0 write x=2 was done at 3`. `operations` must be
-    /// the history that was checked.
-    pub fn sentence(&self, operations: &[Operation]) -> String {
-        let mut text = String::new();
-        let mut witnesses = self.operations.iter().filter_map(|id| operations.get(id.0 as usize));
-        let first = witnesses.next();
-        let second = witnesses.next();
-        let third = witnesses.next();
-        if let Some(first) = first {
-            let _ = write!(text, "{first} at {}", ms(first.invoked));
-        }
-        let _ = self.kind.write_predicate(&mut text, first, second, third);
-        text
-    }
-}
-
-impl ViolationKind {
-    /// Writes the rest of the sentence whose subject is the first witness.
-    fn write_predicate(
-        &self,
-        text: &mut String,
-        first: Option<&Operation>,
-        second: Option<&Operation>,
-        third: Option<&Operation>,
-    ) -> fmt::Result {
-        let seen = first.map(|read| format_seen(read.outcome.seen())).unwrap_or_default();
-        // The second witness. Each kind of violation documents what it is.
-        let other = second.map(Operation::to_string).unwrap_or_default();
-        let other_seen = second.map(|read| format_seen(read.outcome.seen())).unwrap_or_default();
-        let other_end = second.map(return_time).unwrap_or_default();
-        let timed_other = second.map(|other| format!("{other} at {}", ms(other.invoked))).unwrap_or_default();
-
-        match self {
-            ViolationKind::AckedWriteLost { held } => {
-                write!(text, " was done, and is lost: the replicas that are up hold {}", join_and(held.iter()))
-            }
-            ViolationKind::StaleRead => write!(text, " saw {seen}, though {other} was done at {other_end}"),
-            ViolationKind::ReadYourWrites => {
-                write!(text, " saw {seen}, though its own {other} was done at {other_end}")
-            }
-            ViolationKind::MonotonicReads => {
-                write!(text, " saw {seen}, though {timed_other} saw {other_seen}, which is newer")
-            }
-            ViolationKind::Diverged { key, left, right } => {
-                let left_values = join_and(left.values.iter());
-                let right_values = join_and(right.values.iter());
-                write!(text, "{key} is {left_values} at r{}, and {right_values} at r{}", left.replica, right.replica)
-            }
-            ViolationKind::Unanswered => {
-                let outcome = first.map(|first| first.outcome.to_string()).unwrap_or_default();
-                write!(text, " reached a replica that stayed up, and was not answered: {outcome}")
-            }
-            ViolationKind::ConsistentPrefix => {
-                let cause = third.map(Operation::to_string).unwrap_or_default();
-                write!(text, " saw {seen}, though {timed_other} saw {other_seen}, which came after {cause}")
-            }
-            ViolationKind::TwoLeaders { left, right } => {
-                write!(text, " was acknowledged by r{left}, and {timed_other} by r{right}, while both led")
-            }
-            ViolationKind::NotLinearizable(explanation) => match explanation.reason {
-                Reason::Siblings if first.is_some_and(|first| is_merged(first.outcome.seen())) => {
-                    write!(text, " saw {seen}, merged from several writes, where one copy has the last one")
-                }
-                Reason::Siblings => write!(text, " saw {seen}, and one copy has one value"),
-                Reason::OldAfterWrite => write!(text, " saw {seen}, though {other} was done at {other_end}"),
-                Reason::OldAfterNew => {
-                    write!(text, " saw {seen}, though {timed_other} saw {other_seen} before, which is newer")
-                }
-                Reason::LostUpdate => write!(text, " saw {seen}, which {timed_other} saw too, and both changed it"),
-                Reason::NoPlace => {
-                    let holds = explanation.could_hold.iter().map(|value| value.as_ref());
-                    write!(text, " saw {seen}, where one copy would hold {}", join_or(holds))
-                }
-            },
-        }
-    }
-}
-
 /// Checks a run for durability, staleness, session guarantees, linearizability, convergence and availability.
 ///
 /// `origins` is the write provenance: the final [`Protocol::origins`](crate::sim::protocol::Protocol::origins) of every
@@ -301,42 +222,6 @@ pub fn check_with_awaited(
         converged::check(&replicas[..replicas.len().min(n_homes)], recording.end()),
         availability::check(recording),
     ]
-}
-
-/// Formats an operation's return time in milliseconds.
-fn return_time(operation: &Operation) -> String {
-    operation.returned.map(ms).unwrap_or_default()
-}
-
-fn format_seen(seen: &[ReadValue]) -> String {
-    let is_new = |(at, new): &(usize, &ReadValue)| !seen[..*at].iter().any(|old| old.value == new.value);
-    join_and(seen.iter().enumerate().filter(is_new).map(|(_, seen)| &seen.value))
-}
-
-/// Returns whether the values read are all equal, as when siblings were merged.
-fn is_merged(seen: &[ReadValue]) -> bool {
-    seen.windows(2).all(|pair| pair[0].value == pair[1].value)
-}
-
-/// Formats `1 and 2`, or `nothing`.
-fn join_and<'a>(values: impl Iterator<Item = &'a Value>) -> String {
-    join(values.map(|value| value.to_string()), " and ")
-}
-
-/// Formats `1 or nothing`.
-fn join_or<'a>(values: impl Iterator<Item = Option<&'a Value>>) -> String {
-    join(values.map(|value| join_and(value.into_iter())), " or ")
-}
-
-fn join(parts: impl Iterator<Item = String>, separator: &str) -> String {
-    let mut text = String::new();
-    for part in parts {
-        if !text.is_empty() {
-            text += separator;
-        }
-        text += &part;
-    }
-    if text.is_empty() { "nothing".into() } else { text }
 }
 
 impl fmt::Display for Property {

@@ -7,7 +7,7 @@ mod progress;
 mod replies;
 mod sentences;
 
-use faultline_lab_kit::sim::violations::all_of;
+use faultline_model::analysis::checks::all_of;
 use faultline_model::analysis::explain::{Anomaly, RunFacts};
 use faultline_model::protocols::leaderless::{Leaderless, Message};
 use faultline_model::protocols::quorum_system::members;

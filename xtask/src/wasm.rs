@@ -58,15 +58,15 @@ pub fn build(work: &WorkDir, mode: Mode) -> Result<()> {
     // Separate cargo invocations would resolve different features and compile the model several times.
     let mut args = vec!["--package", SCRIPT_WORKER_PACKAGE, "--package", JOBS_WORKER_PACKAGE, "--no-default-features"];
     args.extend(split.then_some("--features=faultline/split"));
-    let app = compile("faultline", &crate::root(), dev, &args)?;
+    let app = compile("faultline", &crate::root(), mode, &args)?;
 
     shell::progress(if split { "Splitting the bundle and running wasm-bindgen" } else { "Running wasm-bindgen" });
     files::recreate_dir(&work.sources())?;
     let dir = work.sources().join(BUNDLE_DIR);
     setup::ensure_bundle_tools(split)?;
     thread::scope(|scope| {
-        let workers = scope.spawn(|| build_workers(&app, &dir, dev));
-        bind(&app, &dir, split)?;
+        let workers = scope.spawn(|| build_workers(&app, &dir, mode));
+        bind(&app, &dir, mode)?;
         workers.join().expect("building the workers does not panic")
     })?;
     if dev { Ok(()) } else { optimise(&dir, &work.join("optimised")) }
@@ -74,22 +74,21 @@ pub fn build(work: &WorkDir, mode: Mode) -> Result<()> {
 
 /// Builds only the two workers and the code editor, for development, and writes them below `dir`.
 pub fn build_dev_workers(dir: &Path) -> Result<()> {
-    let dev = true;
-    let module = compile(SCRIPT_WORKER_PACKAGE, &crate::root(), dev, &["--package", JOBS_WORKER_PACKAGE])?;
-    build_workers(&module, dir, dev)
+    let module =
+        compile(SCRIPT_WORKER_PACKAGE, &crate::root(), Mode::Development, &["--package", JOBS_WORKER_PACKAGE])?;
+    build_workers(&module, dir, Mode::Development)
 }
 
 /// Builds the workers from their compiled modules, which are in the same directory as `sibling`.
-fn build_workers(sibling: &Path, dir: &Path, dev: bool) -> Result<()> {
+fn build_workers(sibling: &Path, dir: &Path, mode: Mode) -> Result<()> {
     let module_of = |package: &str| sibling.with_file_name(format!("{package}.wasm"));
-    editor::build(&module_of(SCRIPT_WORKER_PACKAGE), &dir.join(SCRIPT_WORKER_DIR), dev)?;
-    build_jobs_worker(&module_of(JOBS_WORKER_PACKAGE), &dir.join(JOBS_WORKER_DIR), dev)
+    editor::build(&module_of(SCRIPT_WORKER_PACKAGE), &dir.join(SCRIPT_WORKER_DIR), mode.is_dev())?;
+    build_jobs_worker(&module_of(JOBS_WORKER_PACKAGE), &dir.join(JOBS_WORKER_DIR), mode.is_dev())
 }
 
 /// Writes a worker's module, glue and message handler to `dir`.
 pub fn build_worker(module: &Path, dir: &Path) -> Result<()> {
-    let split = false;
-    bind(module, dir, split)?;
+    bind(module, dir, Mode::Unsplit)?;
     copy_tool(MESSAGE_HANDLER, dir)
 }
 
@@ -108,12 +107,12 @@ fn build_jobs_worker(module: &Path, dir: &Path, dev: bool) -> Result<()> {
 }
 
 /// Compiles `package` of the workspace at `workspace` for wasm32. Returns the path of its module.
-pub fn compile(package: &str, workspace: &Path, dev: bool, cargo_args: &[&str]) -> Result<PathBuf> {
-    let profile = if dev { DEV_PROFILE } else { RELEASE_PROFILE };
+pub fn compile(package: &str, workspace: &Path, mode: Mode, cargo_args: &[&str]) -> Result<PathBuf> {
+    let profile = if mode.is_dev() { DEV_PROFILE } else { RELEASE_PROFILE };
     let mut cargo = shell::cargo();
     cargo.current_dir(workspace).env("CARGO_TARGET_DIR", shell::target_dir());
     cargo.args(["build", "--package", package, "--bins", "--target", "wasm32-unknown-unknown", "--profile", profile]);
-    if !dev {
+    if !mode.is_dev() {
         cargo.env("CARGO_ENCODED_RUSTFLAGS", reproducible_rustflags());
     }
     shell::run(cargo.args(cargo_args), "compiling the wasm bundle")?;
@@ -133,8 +132,9 @@ fn reproducible_rustflags() -> String {
     flags.join("\u{1f}")
 }
 
-/// Runs wasm-bindgen on `module`, after the splitter if `split` is set, and writes the output to `dir`.
-pub fn bind(module: &Path, dir: &Path, split: bool) -> Result<()> {
+/// Runs wasm-bindgen on `module`, after the splitter if `mode` is split, and writes the output to `dir`.
+pub fn bind(module: &Path, dir: &Path, mode: Mode) -> Result<()> {
+    let split = mode.is_split();
     setup::ensure_bundle_tools(split)?;
     let bindgen = |module: &Path| {
         let mut bindgen = shell::command(bundle_tools::path(bundle_tools::BINDGEN)?);

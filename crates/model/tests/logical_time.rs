@@ -2,13 +2,13 @@
 
 use expect_test::expect;
 use faultline_model::topics::logical_time::{
-    BroadcastRun, DeliveryOrder, Diagram, LAST_TICK, Relation, lamport_order, random_diagram,
+    BroadcastRun, DeliveryOrder, Diagram, LAST_TICK, Messaging, Relation, lamport_order, random_diagram,
 };
 use faultline_model::units::prng;
 use serde_json::{Value, json};
 
-fn diagrams(is_broadcast: bool) -> impl Iterator<Item = Diagram> {
-    (0..300).map(move |seed| random_diagram(&mut prng::stream(seed, "test", ""), is_broadcast))
+fn diagrams(messaging: Messaging) -> impl Iterator<Item = Diagram> {
+    (0..300).map(move |seed| random_diagram(&mut prng::stream(seed, "test", ""), messaging))
 }
 
 /// Lamport's definition: a chain of steps along processes and messages leads from `a` to `b`.
@@ -82,7 +82,7 @@ fn every_case_agrees() {
 
 #[test]
 fn vector_clocks_characterise_happens_before_and_lamport_clocks_respect_it() {
-    for diagram in diagrams(false) {
+    for diagram in diagrams(Messaging::PointToPoint) {
         assert_eq!(diagram.to_text(";").parse().as_ref(), Ok(&diagram));
         let stamps = diagram.timestamps();
         for (a, b) in (0..stamps.len()).flat_map(|a| (0..stamps.len()).map(move |b| (a, b))) {
@@ -96,7 +96,7 @@ fn vector_clocks_characterise_happens_before_and_lamport_clocks_respect_it() {
 #[test]
 fn a_cut_is_consistent_exactly_if_it_is_closed_under_happens_before() {
     let rng = &mut prng::stream(1, "cuts", "");
-    for diagram in diagrams(false) {
+    for diagram in diagrams(Messaging::PointToPoint) {
         let cut = [0; 3].map(|_| prng::between(rng, 0, LAST_TICK.into()) as u8);
         let events = diagram.events();
         let (inside, outside): (Vec<usize>, Vec<usize>) =
@@ -108,7 +108,7 @@ fn a_cut_is_consistent_exactly_if_it_is_closed_under_happens_before() {
 
 #[test]
 fn a_snapshot_over_fifo_channels_is_consistent() {
-    for diagram in diagrams(false) {
+    for diagram in diagrams(Messaging::PointToPoint) {
         for start in 0..=LAST_TICK {
             let Ok(snapshot) = diagram.snapshot(0, start) else { continue };
             assert!(diagram.crossings(&snapshot.cut).is_consistent(), "{start}: {}", diagram.to_text(";"));
@@ -123,7 +123,7 @@ fn a_snapshot_over_fifo_channels_is_consistent() {
 #[test]
 fn each_order_delivers_everything_and_keeps_its_guarantees() {
     use DeliveryOrder::{Causal, Fifo, Total, Unordered};
-    for diagram in diagrams(true) {
+    for diagram in diagrams(Messaging::Broadcast) {
         for (n_kept, order) in [Unordered, Fifo, Causal, Total].into_iter().enumerate() {
             let run = diagram.deliver(order);
             assert!(run.deliveries.iter().all(|deliveries| deliveries.len() == 3));

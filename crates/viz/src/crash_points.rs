@@ -28,6 +28,11 @@ pub struct CrashPoint {
 }
 
 impl CrashPoint {
+    /// Renders the crash at this point. One that prevents no step is not red.
+    fn mark(&self) -> Html {
+        crash_mark(self.at, if self.is_crash { Tone::Red } else { Tone::Ink })
+    }
+
     /// Returns a name that includes the visible label, so that voice control finds the button (WCAG 2.5.3).
     fn button_name(&self) -> String {
         let label = self.label.replace('\n', " ");
@@ -63,7 +68,7 @@ impl CrashPoints {
     pub fn render(&self, setting: &'static str, on_choose: Option<&Callback<usize>>) -> Html {
         let crash = |at: usize| match (on_choose, &self.points[at]) {
             (Some(_), _) => self.handle(at),
-            (None, point) => crash_mark(point.at, point.is_crash),
+            (None, point) => point.mark(),
         };
         html! {
             <g data-setting={on_choose.map(|_| setting)}>
@@ -125,7 +130,7 @@ impl CrashPoints {
     }
 
     fn handle(&self, index: usize) -> Html {
-        let CrashPoint { at, is_crash, ref name, .. } = self.points[index];
+        let CrashPoint { at, ref name, .. } = self.points[index];
         let handle = Handle {
             index: 0,
             label: "Crash point".to_owned(),
@@ -136,12 +141,11 @@ impl CrashPoints {
         };
         // Above and below the crash, the grips would cover the neighbouring steps.
         let grips = if self.is_upright { grips([at[0] + 20, at[1]], 2, 90) } else { grips(at, 15, 0) };
-        draggable(handle, html! { <>{ crash_mark(at, is_crash) }{ grips }</> })
+        draggable(handle, html! { <>{ self.points[index].mark() }{ grips }</> })
     }
 }
 
-/// Renders a crash. One that prevents no step is not red.
-pub fn crash_mark(at: [i32; 2], is_crash: bool) -> Html {
-    let tone = if is_crash { Tone::Red } else { Tone::Ink };
+/// Renders a crash.
+pub fn crash_mark(at: [i32; 2], tone: Tone) -> Html {
     html! { <g class="crash-mark">{ disc(at, 13, tone) }{ toned_glyph(icon::CRASH, at, tone) }</g> }
 }

@@ -5,7 +5,7 @@
 use faultline_lab_kit::problem::equation::Equation;
 use faultline_lab_kit::problem::single_choice::{SingleChoice, only_numbered};
 use faultline_lab_kit::problem::{self, Figure, Posed, Problem, ProblemSource};
-use faultline_model::topics::logical_time::{DeliveryOrder, Diagram, Relation, Timestamp, random_diagram};
+use faultline_model::topics::logical_time::{DeliveryOrder, Diagram, Messaging, Relation, Timestamp, random_diagram};
 use faultline_model::units::prng::{self, SimRng, between, pick};
 use faultline_ui::lazy_view;
 use yew::prelude::*;
@@ -71,8 +71,7 @@ struct Pair {
 
 impl Pair {
     fn draw(rng: &mut SimRng) -> Option<Pair> {
-        let is_broadcast = false;
-        let diagram = random_diagram(rng, is_broadcast);
+        let diagram = random_diagram(rng, Messaging::PointToPoint);
         let all: Vec<usize> = (0..diagram.events().len()).collect();
         let stamps = diagram.timestamps();
         let events = [pick(rng, &all), pick(rng, &all)];
@@ -195,8 +194,7 @@ fn inference(rng: &mut SimRng, answer: usize) -> Draft {
 }
 
 fn cut(rng: &mut SimRng, answer: usize) -> Draft {
-    let is_broadcast = false;
-    let diagram = random_diagram(rng, is_broadcast);
+    let diagram = random_diagram(rng, Messaging::PointToPoint);
     let correct = answer % 2;
     let cut: Vec<u8> = (0..3).map(|_| between(rng, 3, 12) as u8).collect();
     let crossings = diagram.crossings(&cut);
@@ -219,8 +217,7 @@ fn cut(rng: &mut SimRng, answer: usize) -> Draft {
 /// Drafts a question about one process's delivery order. Returns `None` if the random diagram does not give the
 /// choice that `answer` selects.
 fn delivery_order(rng: &mut SimRng, answer: usize) -> Draft {
-    let is_broadcast = true;
-    let diagram = random_diagram(rng, is_broadcast);
+    let diagram = random_diagram(rng, Messaging::Broadcast);
     let process = between(rng, 0, 2) as usize;
     let (order, order_name) = pick(
         rng,

@@ -10,7 +10,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::solve::tab::WorkingTab;
-use faultline_model::topics::logical_time::{Diagram, random_diagram};
+use faultline_model::topics::logical_time::{Diagram, Messaging, random_diagram};
 use faultline_model::units::prng;
 use faultline_platform::browser;
 use faultline_ui::table::{head, row, table};
@@ -93,7 +93,9 @@ fn events(config: &ClocksConfig) -> Html {
 pub fn render_play(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html {
     let random = replace_diagram(session, |config| {
         let rng = &mut prng::stream(browser::new_seed().unwrap_or_default(), "clocks", "");
-        Some(random_diagram(rng, config.view == ClocksView::Broadcast))
+        let messaging =
+            if config.view == ClocksView::Broadcast { Messaging::Broadcast } else { Messaging::PointToPoint };
+        Some(random_diagram(rng, messaging))
     });
     let clear = replace_diagram(session, |config| config.diagram().with_events(Vec::new()).ok());
 

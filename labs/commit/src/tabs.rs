@@ -10,7 +10,7 @@ use faultline_model::topics::two_phase_commit::{InDoubtPolicy, Plan};
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{dynamic_text, hint, panel, paragraph};
 use faultline_viz::crash_points::crash_mark;
-use faultline_viz::shapes;
+use faultline_viz::shapes::{self, Tone};
 use faultline_viz::verdicts::guarantee_list;
 use yew::prelude::*;
 
@@ -74,9 +74,8 @@ fn main_idea_tab() -> Html {
     let draw = |crash| {
         let run = config.execute(Some(crash));
         let diagram = Diagram { frame: Frame::UPRIGHT, run: &run, reveal: Reveal::Everything, is_view_of_b: false };
-        let is_crash = true;
         let content =
-            html! { <>{ diagram.render(None) }{ crash_mark(diagram.frame.crash_point(run.crash()), is_crash) }</> };
+            html! { <>{ diagram.render(None) }{ crash_mark(diagram.frame.crash_point(run.crash()), Tone::Red) }</> };
         html! {
             <div>
                 <p>{ dynamic_text(strings::crash_point(run.crash())) }</p>

@@ -1,5 +1,6 @@
 //! The words that several files of the replication strategies lab share, and its text report.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use faultline_model::analysis::leadership::{leadership_intervals, without_able_leader};
@@ -104,8 +105,7 @@ pub fn reads(config: &FamiliesConfig) -> String {
 
 /// Describes how a request ended, as far as is known at `at`.
 pub fn result_sentence(request: &Request, at: Tick) -> String {
-    let is_asking = false;
-    let client = Client::at(request, at, is_asking);
+    let client = Client::at(request, at, Outcomes::Shown);
     let operation = &request.operation;
     let who = client_name(operation.client);
     let what = written(operation);

@@ -1,5 +1,6 @@
 //! SVG of a long message and its CRC-32 as a grid of bits, highlighting an error pattern that the CRC does not detect.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::topics::error_codes::{Code, N_BITS};
 use faultline_viz::shapes::text;
 use yew::prelude::*;
@@ -19,8 +20,8 @@ struct BitGrid {
 /// Bits per row.
 const ROW: u32 = N_BITS;
 
-/// Renders a message of `length` bits. What CRC-32 detects and misses is left out if `is_asking`.
-pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
+/// Renders a message of `length` bits. Its outcomes are what CRC-32 detects and misses.
+pub fn render(length: u32, is_narrow: bool, outcomes: Outcomes) -> Html {
     let n = length + Code::Crc.n_check();
     let n_rows = n.div_ceil(ROW) as i32;
     let grid = if is_narrow {
@@ -30,8 +31,8 @@ pub fn render(length: u32, is_narrow: bool, is_asking: bool) -> Html {
     };
 
     let [heading, detected, missed] = crc_captions(length);
-    let [detected, missed] = if is_asking { Default::default() } else { [detected, missed] };
-    let pattern = if is_asking { None } else { undetected_error(length) }.unwrap_or_default();
+    let [detected, missed] = if outcomes == Outcomes::Hidden { Default::default() } else { [detected, missed] };
+    let pattern = if outcomes == Outcomes::Hidden { None } else { undetected_error(length) }.unwrap_or_default();
 
     let [width, height] = grid.size;
     let line = grid.font_size * 4 / 3;

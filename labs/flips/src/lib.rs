@@ -25,6 +25,7 @@ use faultline_lab_kit::descriptor::{LabSpec, RunSummary, StaticViewProps};
 use faultline_lab_kit::goals::Vocabulary;
 use faultline_lab_kit::hideable;
 use faultline_lab_kit::lab_entry;
+use faultline_lab_kit::layout::Outcomes;
 use faultline_lab_kit::settings::setting::EmbedOption;
 use faultline_platform::content::{self, Lab};
 use settings::FlipsConfig;
@@ -52,11 +53,10 @@ impl LabSpec for FlipsConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        let is_asking = false;
         if self.is_long() {
-            crc_view::render(self.length, props.viewport.is_narrow, is_asking)
+            crc_view::render(self.length, props.viewport.is_narrow, Outcomes::Shown)
         } else {
-            svg::render(self, &run::decode_all(self), props.viewport.is_narrow, is_asking)
+            svg::render(self, &run::decode_all(self), props.viewport.is_narrow, Outcomes::Shown)
         }
     }
 

@@ -3,6 +3,7 @@
 //! Each parity bit has a power of two as its number, and covers the positions whose binary form contains that number. So
 //! the numbers of the checks that fail add up to the position of a single flipped bit.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::topics::error_codes::hamming;
 use faultline_viz::shapes::{SMALL, Tone, rect, squares, text};
 use yew::prelude::*;
@@ -28,10 +29,10 @@ struct Geometry {
 const WIDE: Geometry = Geometry { origin: [326, 88], pitch: [92, 96], n_columns: 4, cell: 9, sum: [326, 290] };
 const NARROW: Geometry = Geometry { origin: [234, 84], pitch: [42, 56], n_columns: 3, cell: 4, sum: [234, 270] };
 
-/// Renders the sets of ECC memory's `result`. If `is_asking`, it does not show which checks fail.
-pub fn render(config: &FlipsConfig, result: &CodeResult, is_narrow: bool, is_asking: bool) -> Html {
+/// Renders the sets of ECC memory's `result`. Hidden outcomes do not show which checks fail.
+pub fn render(config: &FlipsConfig, result: &CodeResult, is_narrow: bool, outcomes: Outcomes) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let failed = if is_asking { None } else { failed_checks(result) };
+    let failed = if outcomes == Outcomes::Hidden { None } else { failed_checks(result) };
     let sets = (0..).zip(CHECKS).map(|(nth, check)| {
         let has_failed = failed.as_ref().map(|failed| failed.contains(&check));
         geometry.set(nth, check, config.arriving_flips(), has_failed)

@@ -1,5 +1,6 @@
 //! SVG of the message as one row of bits per character, next to the comparison that the bank makes for each code.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::topics::error_codes::{CheckOutcome, Code, N_BYTES};
 use faultline_viz::shapes::{self, SMALL, Tone, chip, picture_size, rounded_rect, stroke, text};
 use yew::prelude::*;
@@ -61,13 +62,13 @@ const NARROW: Geometry = Geometry {
     font_size: SMALL,
 };
 
-/// Renders the message and each code's comparison. If `is_asking`, all that the bank computes is a question mark.
-pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_asking: bool) -> Html {
+/// Renders the message and each code's comparison. Hidden outcomes make all that the bank computes a question mark.
+pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, outcomes: Outcomes) -> Html {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
-    let shows_ecc_repair = !is_asking && has_code(results, Code::Hamming);
+    let shows_ecc_repair = outcomes == Outcomes::Shown && has_code(results, Code::Hamming);
     let flipped_by_ecc = if shows_ecc_repair { bit_flipped_by_ecc(config) } else { None };
     let parity_sets = match results {
-        [result] if result.code == Code::Hamming => Some(parity_sets::render(config, result, is_narrow, is_asking)),
+        [result] if result.code == Code::Hamming => Some(parity_sets::render(config, result, is_narrow, outcomes)),
         _ => None,
     };
 
@@ -76,12 +77,12 @@ pub fn render(config: &FlipsConfig, results: &[CodeResult], is_narrow: bool, is_
             { geometry.headings() }
             { for (0..N_BYTES).map(|at| geometry.character(config, at)) }
             <g>{ for flipped_by_ecc.map(|bit| geometry.ecc_mark(bit)) }</g>
-            { geometry.totals(config, results, is_asking) }
+            { geometry.totals(config, results, outcomes) }
             <g>{ for parity_sets }</g>
-            { for (0..).zip(results).map(|(row, result)| geometry.code_row(result, row, is_asking)) }
+            { for (0..).zip(results).map(|(row, result)| geometry.code_row(result, row, outcomes)) }
         </g>
     };
-    let description = describe(config, if is_asking { &[] } else { results });
+    let description = describe(config, if outcomes == Outcomes::Hidden { &[] } else { results });
     shapes::inert_picture(picture_size(is_narrow), description, content)
 }
 
@@ -193,9 +194,9 @@ impl Geometry {
     }
 
     /// Renders the two totals from which the checksum and the parity bit follow, as sent and as they arrive.
-    fn totals(&self, config: &FlipsConfig, results: &[CodeResult], is_asking: bool) -> Html {
+    fn totals(&self, config: &FlipsConfig, results: &[CodeResult], outcomes: Outcomes) -> Html {
         let sent = config.message;
-        let arrived = (config.lost == 0 && !is_asking).then(|| config.arriving());
+        let arrived = (config.lost == 0 && outcomes == Outcomes::Shown).then(|| config.arriving());
 
         let [left, right] = self.totals_x;
         let [sum_y, ones_y] = self.totals;
@@ -228,17 +229,17 @@ impl Geometry {
     }
 
     /// Renders a code's check bits as sent and as recomputed, and what the bank concludes.
-    fn code_row(&self, result: &CodeResult, row: i32, is_asking: bool) -> Html {
+    fn code_row(&self, result: &CodeResult, row: i32, outcomes: Outcomes) -> Html {
         let [left, right, table_top] = self.table;
         let [sent_x, recomputed_x, verdict_x] = self.columns;
         let top = table_top + self.row_height * row;
         let y = top + self.row_height / 2;
 
         let code = result.code;
-        let Comparison { tone, sign, recomputed } = Comparison::new(result, is_asking);
-        let class = if is_asking { "start soft" } else { verdict_class(result.outcome) };
-        let verdict = if is_asking { String::new() } else { verdict_with_symbol(result.outcome) };
-        let action = if is_asking { String::new() } else { action_label(result) };
+        let Comparison { tone, sign, recomputed } = Comparison::new(result, outcomes);
+        let class = if outcomes == Outcomes::Hidden { "start soft" } else { verdict_class(result.outcome) };
+        let verdict = if outcomes == Outcomes::Hidden { String::new() } else { verdict_with_symbol(result.outcome) };
+        let action = if outcomes == Outcomes::Hidden { String::new() } else { action_label(result) };
 
         let font_size = if matches!(code, Code::Parity | Code::Sum) { self.font_size + 2 } else { SMALL };
         let recomputed_size = if sign.is_empty() { SMALL } else { font_size };
@@ -318,8 +319,8 @@ struct Comparison {
 }
 
 impl Comparison {
-    fn new(result: &CodeResult, is_asking: bool) -> Comparison {
-        if is_asking {
+    fn new(result: &CodeResult, outcomes: Outcomes) -> Comparison {
+        if outcomes == Outcomes::Hidden {
             return Comparison { tone: Tone::Ghost, sign: "", recomputed: "?".to_owned() };
         }
         let Some(check) = result.recomputed_check else {

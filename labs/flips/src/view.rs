@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::frame::PageSlots;
-use faultline_lab_kit::layout::{Tab, use_layout};
+use faultline_lab_kit::layout::{Outcomes, Tab, use_layout};
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
@@ -33,11 +33,11 @@ pub fn FlipsLab() -> Html {
     let config = &session.config;
     let results = use_memo(config.clone(), decode_all);
 
-    let is_asking = layout.is_asking();
+    let outcomes = layout.outcomes();
     let codes = shown_codes(session.mode());
     let shown: Vec<CodeResult> = results.iter().filter(|result| codes.contains(&result.code)).cloned().collect();
-    let caption = if is_asking { question(config) } else { caption(config, &shown) };
-    let svg = picture(&session, &shown, layout.viewport.is_narrow, is_asking);
+    let caption = if outcomes == Outcomes::Hidden { question(config) } else { caption(config, &shown) };
+    let svg = picture(&session, &shown, layout.viewport.is_narrow, outcomes);
 
     let props = FlipsTabProps { session: session.clone(), results: results.clone(), layout: layout.clone() };
     let page = PageSlots {
@@ -56,15 +56,15 @@ pub fn FlipsLab() -> Html {
     layout.view(&session, page)
 }
 
-fn picture(session: &Session<FlipsConfig>, shown: &[CodeResult], is_narrow: bool, is_asking: bool) -> Html {
+fn picture(session: &Session<FlipsConfig>, shown: &[CodeResult], is_narrow: bool, outcomes: Outcomes) -> Html {
     let config = &session.config;
     if config.is_long() {
-        return crc_view::render(config.length, is_narrow, is_asking);
+        return crc_view::render(config.length, is_narrow, outcomes);
     }
 
     html! {
         <div class={classes!("with-bits", is_narrow.then_some("upright"))}>
-            { render(config, shown, is_narrow, is_asking) }<Bits session={session.clone()} />
+            { render(config, shown, is_narrow, outcomes) }<Bits session={session.clone()} />
         </div>
     }
 }

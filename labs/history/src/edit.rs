@@ -69,9 +69,9 @@ pub fn changed(history: &History, index: usize, change: impl FnOnce(&mut Op)) ->
     (history, index)
 }
 
-/// Lists the values to offer: those written to the key if `is_seen`, and otherwise 1 to 3.
-pub fn values<'a>(history: &'a History, op: &'a Op, current: &'a str, is_seen: bool) -> Vec<&'a str> {
-    let offered: Vec<&str> = if is_seen {
+/// Lists the values to offer: for a read those written to the key, and otherwise 1 to 3.
+pub fn values<'a>(history: &'a History, op: &'a Op, current: &'a str, access: OpKind) -> Vec<&'a str> {
+    let offered: Vec<&str> = if access == OpKind::Read {
         let writes = history.ops.iter().filter(|other| other.writes() && other.key == op.key);
         writes.map(|write| write.value.as_str()).collect()
     } else {
@@ -90,7 +90,7 @@ pub fn values<'a>(history: &'a History, op: &'a Op, current: &'a str, is_seen: b
 /// Gives an operation the next of the values on offer.
 pub fn with_next_value(history: &History, index: usize) -> Option<Edited> {
     let op = history.ops.get(index)?;
-    let values = values(history, op, &op.value, op.kind == OpKind::Read);
+    let values = values(history, op, &op.value, op.kind);
     let next = values[(values.iter().position(|value| *value == op.value)? + 1) % values.len()];
     Some(changed(history, index, |op| next.clone_into(&mut op.value)))
 }

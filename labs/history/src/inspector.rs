@@ -49,8 +49,7 @@ fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> 
     let mut parts = vec![controls.text_switch("Key", &keys, &op.key, |op| &mut op.key)];
 
     if op.kind == OpKind::Cas {
-        let is_seen = true;
-        let values = edit::values(history, op, &op.expected, is_seen);
+        let values = edit::values(history, op, &op.expected, OpKind::Read);
         parts.push(controls.text_switch("From", &values, &op.expected, |op| &mut op.expected));
     }
 
@@ -59,7 +58,7 @@ fn controls(history: &Rc<History>, index: usize, on_edit: &OnEdit) -> Vec<Html> 
         OpKind::Write => "Value",
         OpKind::Cas => "To",
     };
-    let values = edit::values(history, op, &op.value, op.kind == OpKind::Read);
+    let values = edit::values(history, op, &op.value, op.kind);
     parts.push(controls.text_switch(label, &values, &op.value, |op| &mut op.value));
 
     if op.kind != OpKind::Read {

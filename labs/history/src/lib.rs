@@ -38,7 +38,7 @@ use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::content::{self, Lab};
 use faultline_study::solve::Exercise;
 use settings::HistoryConfig;
-use view_model::{HistoryScene, Window};
+use view_model::{HistoryScene, Host, Window};
 use yew::{Html, html};
 
 const LAB: Lab = content::rows::HISTORY;
@@ -73,8 +73,7 @@ impl LabSpec for HistoryConfig {
         let assessment = assessment.as_ref();
         let is_narrow = props.viewport.is_narrow;
         let window = Window::initial(&history, assessment, is_narrow);
-        let is_interactive = false;
-        let scene = HistoryScene::new(&history, assessment, window, is_narrow, is_interactive);
+        let scene = HistoryScene::new(&history, assessment, window, is_narrow, Host::Figure);
         svg::render(&scene, &svg::Interaction::default())
     }
 

@@ -72,9 +72,9 @@ fn chip(class: &'static str, text: String) -> Html {
     html! { <li class={classes!("op-chip", class)}>{ dynamic_text(text) }</li> }
 }
 
-/// Renders an order of operations. A version order starts with the initial value.
-fn order_row(history: &History, name: String, order: &[usize], is_of_versions: bool) -> Html {
-    let initial = is_of_versions.then(|| chip("", history.initial.clone()));
+/// Renders an order of operations. The versions of a `key` start with the initial value.
+fn order_row(history: &History, name: String, order: &[usize], key: Option<&str>) -> Html {
+    let initial = key.map(|_| chip("", history.initial.clone()));
     let chips = initial.into_iter().chain(order.iter().map(|op| op_chip(history, &history.ops[*op], order)));
     html! { <div class="op-order"><b hidden={name.is_empty()}>{ dynamic_text(name) }</b><ol>{ for chips }</ol></div> }
 }
@@ -125,9 +125,7 @@ fn conflict_rows(history: &History, conflict: &Conflict) -> Vec<Html> {
 }
 
 fn single_order_rows(history: &History, order: &[usize]) -> Vec<Html> {
-    let is_of_versions = false;
-    let mut rows =
-        vec![hint("One order that explains every result"), order_row(history, String::new(), order, is_of_versions)];
+    let mut rows = vec![hint("One order that explains every result"), order_row(history, String::new(), order, None)];
 
     let unused: Vec<usize> = (0..history.ops.len()).filter(|op| !order.contains(op)).collect();
     let reason = ". A timed-out operation may or may not take effect.";
@@ -144,7 +142,7 @@ fn view_rows(history: &History, views: &[View]) -> Vec<Html> {
     for view in views {
         let key = view.key.as_ref().map(|key| format!(", {key}")).unwrap_or_default();
         let name = format!("{}{key}", history.clients[view.client]);
-        rows.push(order_row(history, name, &view.order, view.key.is_some()));
+        rows.push(order_row(history, name, &view.order, view.key.as_deref()));
     }
     rows
 }

@@ -19,7 +19,7 @@ use super::inspector::{OnEdit, add_buttons, inspector};
 use super::results;
 use super::settings::{HISTORY_KEY, HistoryConfig};
 use super::svg::{self, GRIP, Interaction, OP};
-use super::view_model::{Geometry, HistoryScene, Window, last_tick};
+use super::view_model::{Geometry, HistoryScene, Host, Window, last_tick};
 
 /// What the stage is drawn from.
 pub struct SheetProps {
@@ -101,8 +101,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
     let ViewState { selected, window, .. } = if is_state_valid { (*state).clone() } else { ViewState::default() };
     let assessment = props.assessment.as_deref();
     let window = window.unwrap_or_else(|| Window::initial(history, assessment, *is_narrow));
-    let is_interactive = true;
-    let scene = HistoryScene::new(history, assessment, window, *is_narrow, is_interactive);
+    let scene = HistoryScene::new(history, assessment, window, *is_narrow, Host::Lab);
 
     let can_edit = edit::is_editable(history) && !is_asking && !session.access.locks(HISTORY_KEY);
     let editor = Rc::new(Editor {

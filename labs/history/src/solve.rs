@@ -16,7 +16,7 @@ use faultline_study::solve::{
 use yew::prelude::*;
 
 use super::settings::{HISTORY_KEY, HistoryConfig, notation};
-use super::view_model::{self, HistoryScene, Window};
+use super::view_model::{self, HistoryScene, Host, Window};
 use super::{strings, svg};
 
 /// Stands for the value of the read in question.
@@ -222,7 +222,6 @@ fn illustrate(solution: Solution, history: Rc<History>, model: Model, blank: Opt
 pub fn picture(history: &Rc<History>, model: Model, blank: Option<usize>, figure: &Figure) -> Html {
     let drawn = view_model::drawn(history);
     let assessment = figure.is_done.then(|| assess_short(view_model::judged(history, &drawn), model, QUICK_BUDGET));
-    let is_interactive = false;
-    let scene = HistoryScene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, is_interactive);
+    let scene = HistoryScene::new(&drawn, assessment.as_ref(), Window::whole(&drawn), figure.is_narrow, Host::Figure);
     svg::render(&scene, &svg::Interaction { blank: blank.filter(|_| !figure.is_done), ..svg::Interaction::default() })
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::arrows::arrows;
 use super::strings;
-use super::view_model::HistoryScene;
+use super::view_model::{HistoryScene, Host};
 
 /// The attributes with an operation's index, and with 0 or 1 for the start or the end of its bar.
 pub const OP: &str = "data-op";
@@ -30,7 +30,7 @@ pub struct Interaction {
 
 pub fn render(scene: &HistoryScene, interaction: &Interaction) -> Html {
     let [width, height] = scene.geometry.size;
-    let (role, name) = if scene.is_interactive {
+    let (role, name) = if scene.host == Host::Lab {
         ("group", "The history: one lane for each client, with time from left to right".to_owned())
     } else {
         ("img", text_alternative(scene, interaction))
@@ -47,7 +47,7 @@ pub fn render(scene: &HistoryScene, interaction: &Interaction) -> Html {
             <g>{ for notes(scene) }</g>
         </svg>
     };
-    if scene.is_interactive {
+    if scene.host == Host::Lab {
         html! { <>{ description(describe_operations(scene, interaction)) }{ svg }</> }
     } else {
         svg
@@ -235,7 +235,7 @@ fn bar(scene: &HistoryScene, interaction: &Interaction, index: usize, row: usize
     let class = classes!("op", kind_class(op), role, is_selected.then_some("selected"), draggable);
 
     let body = bar.body(op, &name);
-    if !scene.is_interactive {
+    if scene.host == Host::Figure {
         return html! { <g key={index} {class}>{ body }</g> };
     }
 
@@ -383,7 +383,7 @@ fn notes(scene: &HistoryScene) -> Vec<Html> {
         text("axis-end soft", [width - 8, height - 7], 15, axis),
     ];
 
-    if !scene.is_interactive
+    if scene.host == Host::Figure
         && let Some(assessment) = scene.assessment
     {
         let class =

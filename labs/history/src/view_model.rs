@@ -128,13 +128,13 @@ pub struct Geometry {
 }
 
 impl Geometry {
-    fn new(window: Window, n_rows: usize, is_long: bool, is_narrow: bool, is_interactive: bool) -> Geometry {
+    fn new(window: Window, n_rows: usize, is_long: bool, is_narrow: bool, host: Host) -> Geometry {
         let n_rows = n_rows.max(2) as i32;
-        let header = if is_interactive { 6 } else { 34 };
-        let height = match (is_narrow, is_interactive) {
-            (false, true) => (n_rows * 18 + FOOTER + header).max(320),
+        let header = if host == Host::Lab { 6 } else { 34 };
+        let height = match (is_narrow, host) {
+            (false, Host::Lab) => (n_rows * 18 + FOOTER + header).max(320),
             (true, _) => n_rows * if is_long { 30 } else { 48 } + FOOTER + header,
-            (false, false) => n_rows * 66 + FOOTER + header,
+            (false, Host::Figure) => n_rows * 66 + FOOTER + header,
         };
 
         let room_for_rows = height - FOOTER - header;
@@ -180,6 +180,15 @@ impl Geometry {
     }
 }
 
+/// Where the picture is shown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Host {
+    /// The lab's own page, where it can be edited.
+    Lab,
+    /// A figure, which has its verdict inside.
+    Figure,
+}
+
 /// A history as it is drawn.
 pub struct HistoryScene<'a> {
     pub history: &'a History,
@@ -193,8 +202,7 @@ pub struct HistoryScene<'a> {
     /// The linearization points of each key or of all, as operation and instant.
     pub points: Vec<Vec<(usize, u64)>>,
     pub is_narrow: bool,
-    /// Whether it is the lab's own picture, rather than a figure with its verdict inside.
-    pub is_interactive: bool,
+    pub host: Host,
 }
 
 impl<'a> HistoryScene<'a> {
@@ -203,15 +211,15 @@ impl<'a> HistoryScene<'a> {
         assessment: Option<&'a Assessment>,
         window: Window,
         is_narrow: bool,
-        is_interactive: bool,
+        host: Host,
     ) -> HistoryScene<'a> {
         let is_in_view = |op: &Op| op.start < window.to() && op.end >= window.from + 1.min(window.from);
         let in_view: Vec<usize> = (0..history.ops.len()).filter(|op| is_in_view(&history.ops[*op])).collect();
         let (rows, shown) = assign_rows(history, &in_view, assessment.and_then(Assessment::conflict));
 
-        let geometry = Geometry::new(window, rows.len(), history.is_long(), is_narrow, is_interactive);
+        let geometry = Geometry::new(window, rows.len(), history.is_long(), is_narrow, host);
         let points = linearization_points(history, assessment);
-        HistoryScene { history, assessment, geometry, rows, shown, points, is_narrow, is_interactive }
+        HistoryScene { history, assessment, geometry, rows, shown, points, is_narrow, host }
     }
 
     pub fn conflict(&self) -> Option<&'a Conflict> {
@@ -309,7 +317,7 @@ mod tests {
         let assessment = assess(judged(&original, &history), Model::Linearizable, QUICK_BUDGET);
         assert!(history.ops.iter().all(|op| op.start < op.end) && assessment.conflict().is_none());
         assert!(
-            HistoryScene::new(&history, Some(&assessment), Window::initial(&history, None, false), false, true)
+            HistoryScene::new(&history, Some(&assessment), Window::initial(&history, None, false), false, Host::Lab)
                 .points
                 .is_empty()
         );
@@ -320,7 +328,7 @@ mod tests {
         let history = drawn(&long_history(1, 5_000, true).into());
         let assessment = assess(&history, Model::Linearizable, QUICK_BUDGET);
         let window = Window::initial(&history, Some(&assessment), false);
-        let scene = HistoryScene::new(&history, Some(&assessment), window, false, true);
+        let scene = HistoryScene::new(&history, Some(&assessment), window, false, Host::Lab);
         assert!(window.from > 0 && scene.conflict().unwrap().ops.iter().all(|op| scene.y(*op).is_some()));
     }
 
@@ -328,7 +336,7 @@ mod tests {
     fn many_clients_share_rows_without_overlap() {
         let text: String = (0..12).map(|nth| format!("P{nth}: R(x)0@{nth}..{};", nth + 2)).collect();
         let history: History = text.parse().unwrap();
-        let scene = HistoryScene::new(&history, None, Window::initial(&history, None, false), false, true);
+        let scene = HistoryScene::new(&history, None, Window::initial(&history, None, false), false, Host::Lab);
         assert_eq!((scene.rows, scene.shown.len()), (vec![None; 3], 12));
     }
 }

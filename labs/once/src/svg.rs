@@ -249,9 +249,8 @@ impl Frame {
     fn crash(&self, consumer: &ConsumerVm, step: usize) -> Html {
         let [near, far] = self.consumers;
         let time = gap_time(consumer, step);
-        let is_crash = true;
         // The first consumer's crash is drawn with the crash points.
-        let mark = (consumer.index > 0).then(|| crash_mark(self.at(time, far), is_crash));
+        let mark = (consumer.index > 0).then(|| crash_mark(self.at(time, far), Tone::Red));
         html! { <>{ self.line("thick", [time, near], [time, far], Tone::Red) }{ for mark }</> }
     }
 

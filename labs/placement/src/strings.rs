@@ -210,11 +210,6 @@ fn salted_reads(run: &PlacementRun) -> String {
     format!(". The servers answer {work} the reads that people send. A fair share is counted from what people send")
 }
 
-/// Describes a challenge goal that is about another picture than the one on screen.
-pub fn goal_in_other_picture(goal: &str, needs_example: bool) -> String {
-    format!("{goal}, in {} (see Settings)", if needs_example { "the example with twelve keys" } else { "a large run" })
-}
-
 /// Summarises an import: its rows, errors and duplicates.
 pub fn import_summary(imported: &ImportedKeys) -> String {
     let bad: Vec<String> =

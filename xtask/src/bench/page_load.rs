@@ -5,7 +5,8 @@
 
 use super::{Row, bytes_row, copy_lock_file, in_chromium};
 use crate::{
-    build, files,
+    build::{self, Mode, WorkDir},
+    files,
     first_load::{self, FirstLoad},
     serve, size_ceilings,
     sizes::Size,
@@ -55,11 +56,9 @@ fn build_empty_app() -> Result<PathBuf> {
         files::copy(&source.join(name), &out_dir.join(name))?;
     }
     let bundle_dir = out_dir.join(wasm::BUNDLE_DIR);
-    let is_dev = false;
-    let is_split = false;
-    let module = wasm::compile("empty-app", &source, is_dev, &[])?;
-    wasm::bind(&module, &bundle_dir, is_split)?;
-    crate::optimiser::optimise(&bundle_dir, &crate::build::WorkDir::new("bench").join("optimised"))?;
+    let module = wasm::compile("empty-app", &source, Mode::Unsplit, &[])?;
+    wasm::bind(&module, &bundle_dir, Mode::Unsplit)?;
+    crate::optimiser::optimise(&bundle_dir, &WorkDir::new("bench").join("optimised"))?;
     Ok(out_dir)
 }
 

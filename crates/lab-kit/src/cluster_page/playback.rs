@@ -3,7 +3,7 @@
 use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_viz::cluster::view_model::ClusterRun;
-use faultline_viz::playback::{Place, Playhead, Rewind, use_timeline};
+use faultline_viz::playback::{AfterJump, Place, Playhead, Rewind, use_timeline};
 use yew::prelude::*;
 
 use super::spec::ClusterRest;
@@ -54,8 +54,8 @@ pub fn use_playback<C: LiveLab>(session: &Session<C>, layout: &LabLayout, rest: 
         playhead.set_rewind(Rewind { from, selected });
     }
     if has_moved && playhead.is_open_ended() {
-        let plays = paused_at.is_none() && layout.mode.runs_on();
-        playhead = playhead.jumped(at, plays);
+        let then = if paused_at.is_none() && layout.mode.runs_on() { AfterJump::Play } else { AfterJump::Pause };
+        playhead = playhead.jumped(at, then);
     }
 
     let playhead = use_autoplay(session, playhead);

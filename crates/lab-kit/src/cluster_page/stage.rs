@@ -17,7 +17,7 @@ use faultline_viz::cluster::view_model::Participant;
 use faultline_viz::description::description;
 use faultline_viz::names::Names;
 use faultline_viz::playback::transport::{Progress, transport};
-use faultline_viz::playback::{Playhead, Rewind, animated};
+use faultline_viz::playback::{AfterJump, Playhead, Rewind, animated};
 use yew::prelude::*;
 
 use super::history_strip::StripProps;
@@ -129,10 +129,9 @@ impl Stage {
         memo((text, is_past), move |(text, is_past)| {
             let playhead = playhead.clone();
             let onclick = Callback::from(move |_: MouseEvent| {
-                let plays = false;
                 let reached = playhead.rewind().from;
                 playhead.set_rewind(Rewind::default());
-                playhead.jump(reached, plays);
+                playhead.jump(reached, AfterJump::Pause);
                 // The pressed button is about to be hidden.
                 browser::focus(".player .play, .player .restart");
             });

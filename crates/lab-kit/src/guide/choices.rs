@@ -70,14 +70,17 @@ pub fn choice_keys(question: &Exercise, on_move: &Callback<Move>) -> Callback<Ke
     })
 }
 
-/// Renders what the student said and, once the run has shown it, whether that was right.
-pub fn verdict(question: &Exercise, choice: usize, has_played: bool) -> Html {
+/// Repeats what the student said, while the run has not yet shown the answer.
+pub fn own_choice(question: &Exercise, choice: usize) -> Html {
+    verdict_line(None, format!("You said “{}”.", question.choices()[choice]))
+}
+
+/// Renders what the student said, and whether that was right.
+pub fn verdict(question: &Exercise, choice: usize) -> Html {
     let said = &question.choices()[choice];
     let correct = &question.choices()[question.correct().unwrap_or_default()];
 
-    if !has_played {
-        verdict_line(None, format!("You said “{said}”."))
-    } else if said == correct {
+    if said == correct {
         verdict_line(Some(true), format!("You predicted it: “{correct}”."))
     } else {
         verdict_line(Some(false), format!("You said “{said}”. Answer: “{correct}”."))

@@ -7,7 +7,7 @@ use faultline_ui::widgets::dynamic_text;
 use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
-use super::choices::{choice_buttons, goal_reached, praise, say_and_ask, skip_button, verdict};
+use super::choices::{choice_buttons, goal_reached, own_choice, praise, say_and_ask, skip_button, verdict};
 use crate::layout::LabLayout;
 use crate::page_state::autoplay::has_played;
 use crate::page_state::{Move, Phase};
@@ -136,10 +136,11 @@ impl StepView<'_> {
 
 /// Repeats a question above the verdict on its answer.
 fn answered(question: &Exercise, choice: Option<usize>, has_played: bool) -> Html {
+    let response = if has_played { verdict } else { own_choice };
     html! {
         <>
             <p class="asked" dir="auto">{ dynamic_text(question.ask.clone()) }</p>
-            { for choice.map(|choice| verdict(question, choice, has_played)) }
+            { for choice.map(|choice| response(question, choice)) }
         </>
     }
 }

@@ -27,6 +27,14 @@ use crate::page_state::{Access, Cause, Mode, Move};
 use crate::problem_link::ProblemButtons;
 use crate::settings::setting::Config;
 
+/// Whether a picture shows how its run turns out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcomes {
+    Shown,
+    /// They would answer an open question.
+    Hidden,
+}
+
 /// A lab page's state apart from its scene, for the views that all labs share.
 #[derive(Clone)]
 pub struct LabLayout {
@@ -221,6 +229,10 @@ impl LabLayout {
     /// Returns whether a question is open, whose answer the page must not give away.
     pub fn is_asking(&self) -> bool {
         self.mode.is_asking()
+    }
+
+    pub fn outcomes(&self) -> Outcomes {
+        if self.is_asking() { Outcomes::Hidden } else { Outcomes::Shown }
     }
 
     /// Returns the layout with a goal's controls bound to `session`, which in a live run is the one at the playhead.

@@ -86,9 +86,9 @@ fn press_handler<C: Config>(
             state.set(Some(OpenInquiry { watched: Some(watched), ..open.clone() }), &playhead);
         }
         Press::Undo => session.go(Move::Undo),
-        Press::Leave(plays) => {
+        Press::Leave(then) => {
             state.set(None, &playhead);
-            playhead.jump(if matches!(view, InquiryView::Watch(_)) { playhead.now() } else { open.reached }, plays);
+            playhead.jump(if matches!(view, InquiryView::Watch(_)) { playhead.now() } else { open.reached }, then);
             browser::focus_after_render(".why-offer .primary, .why-beside, .player .play".to_owned(), browser::focus);
         }
     })

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::{Query, key_of};
 use faultline_viz::cluster::history_chart::Aside;
-use faultline_viz::playback::PlaySegment;
+use faultline_viz::playback::{AfterJump, PlaySegment};
 
 use super::inquiry::Inquiry;
 use super::words::Lesson;
@@ -43,7 +43,7 @@ pub enum Press {
     Watch(Watched),
     Undo,
     /// Ends the inquiry, and lets the run on screen go on if the flag is set.
-    Leave(bool),
+    Leave(AfterJump),
 }
 
 #[derive(Clone)]

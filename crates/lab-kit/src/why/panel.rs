@@ -8,6 +8,7 @@ use faultline_platform::jobs::use_job;
 use faultline_ui::memo::Identity;
 use faultline_ui::term::with_terms;
 use faultline_ui::widgets::dynamic_text;
+use faultline_viz::playback::AfterJump;
 use yew::prelude::*;
 
 use super::inquiry::Inquiry;
@@ -79,7 +80,7 @@ fn escape_handler(props: &PanelProps) -> Callback<KeyboardEvent> {
 
     Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" && !browser::exists(".term-popup") {
-            on_press.emit(if is_watching { Press::Undo } else { Press::Leave(false) });
+            on_press.emit(if is_watching { Press::Undo } else { Press::Leave(AfterJump::Pause) });
         }
     })
 }
@@ -129,14 +130,14 @@ fn moment_item(index: usize, sentence: &str, is_current: bool, remark: Option<&'
 
 fn moment_buttons(props: &PanelProps, nth: usize) -> Vec<Html> {
     let back = props.button("back", "Back", move || {
-        nth.checked_sub(1).map_or(Press::Leave(false), |nth| Press::Show(InquiryView::Moment(nth)))
+        nth.checked_sub(1).map_or(Press::Leave(AfterJump::Pause), |nth| Press::Show(InquiryView::Moment(nth)))
     });
     let onwards = if nth + 1 < props.inquiry.steps.len() {
         props.button("primary", "Next", move || Press::Show(InquiryView::Moment(nth + 1)))
     } else if props.inquiry.reruns.is_some() {
         props.button("primary", PREVENTION, || Press::Show(InquiryView::Changes))
     } else {
-        props.button("primary", KEEP_PLAYING, || Press::Leave(true))
+        props.button("primary", KEEP_PLAYING, || Press::Leave(AfterJump::Play))
     };
     vec![back, onwards]
 }
@@ -145,7 +146,7 @@ fn moment_buttons(props: &PanelProps, nth: usize) -> Vec<Html> {
 fn way_out(props: &PanelProps, reruns: &Reruns, findings: Option<&Rc<Findings>>) -> Vec<Html> {
     let is_known = findings.is_some() || reruns.settings().next().is_none();
     let is_dead_end = is_known && reruns.offers(findings.map(Rc::as_ref)).is_empty();
-    Vec::from_iter(is_dead_end.then(|| props.button("primary", "Back to the run", || Press::Leave(true))))
+    Vec::from_iter(is_dead_end.then(|| props.button("primary", "Back to the run", || Press::Leave(AfterJump::Play))))
 }
 
 fn steps(props: &PanelProps) -> Html {
@@ -153,7 +154,7 @@ fn steps(props: &PanelProps) -> Html {
     let open = if let InquiryView::Moment(nth) = props.view { nth } else { n_moments };
     let buttons = (0..=n_moments).map(|nth| step_button(props, nth, open));
     let has_changes = props.inquiry.reruns.is_some();
-    let onclick = props.on_press.reform(|_| Press::Leave(true));
+    let onclick = props.on_press.reform(|_| Press::Leave(AfterJump::Play));
 
     html! {
         <div class="why-steps" hidden={!has_changes}>

@@ -8,6 +8,7 @@ use faultline_ui::term::with_terms;
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::cluster::clients::marks_of_client;
 use faultline_viz::cluster::history_chart::Aside;
+use faultline_viz::playback::AfterJump;
 use yew::prelude::*;
 
 use super::open_inquiry::{Press, Watched};
@@ -105,5 +106,8 @@ fn lesson_buttons(props: &PanelProps, lesson: &Lesson) -> Vec<Html> {
     }
 
     let keep = format!("Keep {}", if lesson.has_brief_title { &lesson.title } else { "this" });
-    vec![props.button("back", "Try another", || Press::Undo), props.button("primary", keep, || Press::Leave(true))]
+    vec![
+        props.button("back", "Try another", || Press::Undo),
+        props.button("primary", keep, || Press::Leave(AfterJump::Play)),
+    ]
 }

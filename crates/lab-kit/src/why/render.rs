@@ -6,7 +6,7 @@ use faultline_model::analysis::explain::RunFacts;
 use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
 use faultline_platform::embed;
-use faultline_viz::playback::Playhead;
+use faultline_viz::playback::{AfterJump, Playhead};
 use faultline_viz::wording::Narrate;
 use yew::Callback;
 
@@ -70,8 +70,7 @@ pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
 fn resume_handler(playhead: Playhead) -> Callback<()> {
     Callback::from(move |()| {
         if !playhead.latest().is_playing {
-            let plays = true;
-            playhead.jump(playhead.now(), plays);
+            playhead.jump(playhead.now(), AfterJump::Play);
         }
     })
 }

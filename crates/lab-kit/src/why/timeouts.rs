@@ -1,6 +1,6 @@
 //! The remedies for a timeout that several labs share.
 
-use faultline_model::sim::latency::{Latency, Leg};
+use faultline_model::sim::latency::{Latency, Leg, Locality};
 use faultline_model::sim::scenario::{Action, Step, ms};
 use faultline_model::units::tick::Tick;
 
@@ -17,8 +17,7 @@ const TIMEOUT_MAX: Tick = Tick::from_secs(10);
 
 /// Returns the mean time of a round trip, rounded up to milliseconds.
 pub fn round_trip(latency: Latency) -> Tick {
-    let is_remote = true;
-    let mean_ms = latency.mean_ms(Leg::Write, is_remote) + latency.mean_ms(Leg::Ack, is_remote);
+    let mean_ms = latency.mean_ms(Leg::Write, Locality::Remote) + latency.mean_ms(Leg::Ack, Locality::Remote);
     Tick::from_millis(mean_ms.ceil() as u64)
 }
 

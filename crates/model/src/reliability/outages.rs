@@ -485,9 +485,9 @@ impl OutageRecorder {
     }
 
     fn year_end(mut self) -> OutageTimeline {
-        // Ends any outage that is still going on.
-        let is_up = true;
-        self.observe(Tick::YEAR.0, is_up);
+        if let Some(since) = self.down_since {
+            self.timeline.add(since, Tick::YEAR.0);
+        }
         self.timeline
     }
 }

@@ -40,6 +40,13 @@ pub enum Leg {
     Reply,
 }
 
+/// Whether a replica is in the coordinator's data centre. It affects only [`Latency::Wan`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Locality {
+    Local,
+    Remote,
+}
+
 /// A distribution of one-way message latency. Notation: `5ms`, `2ms..8ms`, `exp 5ms`, `lnkd-ssd`, `lnkd-disk`, `ymmr`,
 /// `wan`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,17 +129,14 @@ impl Latency {
     }
 
     /// Samples the latency of a leg in milliseconds (finite and non-negative), consuming one word of the RNG.
-    ///
-    /// `is_remote` means that the replica and the coordinator are in different data centres. It affects only
-    /// [`Latency::Wan`].
-    pub(crate) fn draw_ms(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> f64 {
+    pub(crate) fn draw_ms(self, leg: Leg, locality: Locality, rng: &mut SimRng) -> f64 {
         let u = uniform_53(rng) as f64 / UNIT_53;
         match self {
             Latency::Constant(latency) => milliseconds(latency),
             Latency::Uniform { min, max } => milliseconds(max) - milliseconds(max - min) * u,
             Latency::Exponential { mean } => -libm::log(u) * milliseconds(mean),
             Latency::LnkdSsd | Latency::LnkdDisk | Latency::Ymmr | Latency::Wan => {
-                self.mixture(leg).inverse(u) + self.extra_ms(is_remote)
+                self.mixture(leg).inverse(u) + self.extra_ms(locality)
             }
         }
     }
@@ -140,8 +144,8 @@ impl Latency {
     /// Samples the latency of a leg in whole microseconds, consuming one word of the RNG.
     ///
     /// The result is at most [`SAMPLE_MAX`], and at least a microsecond unless the latency is a constant zero.
-    pub fn draw(self, leg: Leg, is_remote: bool, rng: &mut SimRng) -> Tick {
-        let ms = self.draw_ms(leg, is_remote, rng);
+    pub fn draw(self, leg: Leg, locality: Locality, rng: &mut SimRng) -> Tick {
+        let ms = self.draw_ms(leg, locality, rng);
         match self {
             Latency::Constant(latency) => latency,
             _ => Tick((libm::round(ms * 1000.0) as u64).clamp(1, SAMPLE_MAX.0)),
@@ -149,13 +153,13 @@ impl Latency {
     }
 
     /// Returns the mean latency of a leg in milliseconds: α·x/(α − 1) for the Pareto, 1/λ for the exponential.
-    pub fn mean_ms(self, leg: Leg, is_remote: bool) -> f64 {
+    pub fn mean_ms(self, leg: Leg, locality: Locality) -> f64 {
         match self {
             Latency::Constant(latency) => milliseconds(latency),
             Latency::Uniform { min, max } => milliseconds(min + max) / 2.0,
             Latency::Exponential { mean } => milliseconds(mean),
             Latency::LnkdSsd | Latency::LnkdDisk | Latency::Ymmr | Latency::Wan => {
-                self.mixture(leg).mean() + self.extra_ms(is_remote)
+                self.mixture(leg).mean() + self.extra_ms(locality)
             }
         }
     }
@@ -170,8 +174,8 @@ impl Latency {
         }
     }
 
-    fn extra_ms(self, is_remote: bool) -> f64 {
-        if is_remote && self == Latency::Wan { REMOTE_MS } else { 0.0 }
+    fn extra_ms(self, locality: Locality) -> f64 {
+        if locality == Locality::Remote && self == Latency::Wan { REMOTE_MS } else { 0.0 }
     }
 
     fn name(self) -> Option<&'static str> {
@@ -335,7 +339,7 @@ mod tests {
         for latency in samples() {
             let (mut sampled, mut reference) = (prng::stream(1, "test", "words"), prng::stream(1, "test", "words"));
             for leg in LEGS.into_iter().cycle().take(1000) {
-                latency.draw(leg, true, &mut sampled);
+                latency.draw(leg, Locality::Remote, &mut sampled);
                 uniform_53(&mut reference);
                 assert_eq!(sampled, reference, "{latency}");
             }
@@ -347,7 +351,7 @@ mod tests {
         for latency in samples() {
             let mut rng = prng::stream(2, "test", "range");
             for leg in LEGS.into_iter().cycle().take(40_000) {
-                let sampled = latency.draw(leg, false, &mut rng);
+                let sampled = latency.draw(leg, Locality::Local, &mut rng);
                 let least = u64::from(latency != Latency::Constant(Tick::ZERO));
                 assert!((least..=SAMPLE_MAX.0).contains(&sampled.0), "{latency} gave {sampled}");
             }
@@ -376,12 +380,13 @@ mod tests {
     #[test]
     fn draws_follow_their_distribution() {
         const N: usize = 40_000;
-        let spread =
-            |latency: &Latency| !matches!(latency, Latency::Constant(_)) && latency.mean_ms(LEGS[0], false) > 0.0;
+        let spread = |latency: &Latency| {
+            !matches!(latency, Latency::Constant(_)) && latency.mean_ms(LEGS[0], Locality::Local) > 0.0
+        };
         for latency in samples().into_iter().filter(spread) {
             for leg in LEGS {
                 let mut rng = prng::stream(3, "test", "distribution");
-                let mut sampled: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, false, &mut rng)).collect();
+                let mut sampled: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, Locality::Local, &mut rng)).collect();
                 sampled.sort_by(f64::total_cmp);
                 let gap = |(i, &ms): (usize, &f64)| (cdf(latency, leg, ms) - i as f64 / N as f64).abs();
                 let greatest = sampled.iter().enumerate().map(gap).fold(0.0, f64::max);
@@ -399,26 +404,26 @@ mod tests {
             let checked = LEGS.into_iter().filter(|&leg| !std::ptr::eq(latency.mixture(leg), &DISK_WRITE));
             for leg in checked {
                 let mut rng = prng::stream(4, "test", "mean");
-                let sampled: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, true, &mut rng)).collect();
+                let sampled: Vec<f64> = (0..N).map(|_| latency.draw_ms(leg, Locality::Remote, &mut rng)).collect();
                 let mean = sampled.iter().sum::<f64>() / N as f64;
                 let variance = sampled.iter().map(|ms| (ms - mean) * (ms - mean)).sum::<f64>() / N as f64;
                 let error = (variance / N as f64).sqrt();
-                let predicted = latency.mean_ms(leg, true);
+                let predicted = latency.mean_ms(leg, Locality::Remote);
                 assert!(
                     (mean - predicted).abs() <= 4.0 * error + 1e-9,
                     "{latency} {leg:?}: {mean} against {predicted}"
                 );
             }
         }
-        assert!((Latency::LnkdDisk.mean_ms(Leg::Write, false) - 4.569_331_083).abs() < 1e-6);
+        assert!((Latency::LnkdDisk.mean_ms(Leg::Write, Locality::Local) - 4.569_331_083).abs() < 1e-6);
     }
 
     #[test]
     fn wan_adds_75_ms_each_way_to_remote_replicas_only() {
         for leg in LEGS {
-            let draw = |latency: Latency, is_remote| latency.draw(leg, is_remote, &mut prng::stream(5, "test", "wan"));
-            assert_eq!(draw(Latency::Wan, false), draw(Latency::LnkdDisk, false));
-            assert_eq!(draw(Latency::Wan, true), draw(Latency::LnkdDisk, true) + Tick(75_000));
+            let draw = |latency: Latency, locality| latency.draw(leg, locality, &mut prng::stream(5, "test", "wan"));
+            assert_eq!(draw(Latency::Wan, Locality::Local), draw(Latency::LnkdDisk, Locality::Local));
+            assert_eq!(draw(Latency::Wan, Locality::Remote), draw(Latency::LnkdDisk, Locality::Remote) + Tick(75_000));
         }
     }
 
@@ -427,7 +432,7 @@ mod tests {
         let mut text = String::new();
         for latency in samples() {
             let mut rng = prng::stream(7, "link", "r0-r1");
-            let sampled = LEGS.map(|leg| latency.draw(leg, true, &mut rng).0.to_string());
+            let sampled = LEGS.map(|leg| latency.draw(leg, Locality::Remote, &mut rng).0.to_string());
             text.push_str(&format!("{latency}: {} µs\n", sampled.join(", ")));
         }
         expect![[r#"

@@ -12,7 +12,7 @@
 
 use rand_xoshiro::rand_core::Rng;
 
-use crate::sim::latency::{Latency, Leg};
+use crate::sim::latency::{Latency, Leg, Locality};
 use crate::sim::scenario::Links;
 use crate::units::ids::Endpoint;
 use crate::units::prng::{self, SimRng, stream_prefix};
@@ -194,11 +194,11 @@ impl Network {
         });
 
         let extra_delay = extra_delay + own.draw(&mut link.latency);
-        let is_remote = sender != receiver;
-        let mut delay = setup.latency.draw(leg, is_remote, &mut link.latency) + extra_delay;
+        let locality = if sender == receiver { Locality::Local } else { Locality::Remote };
+        let mut delay = setup.latency.draw(leg, locality, &mut link.latency) + extra_delay;
         let is_lost = bernoulli(setup.loss_ppm, &mut link.loss).is_some();
         let mut duplicate = bernoulli(setup.duplication_ppm, &mut link.duplication)
-            .map(|stream| setup.latency.draw(leg, is_remote, stream) + extra_delay);
+            .map(|stream| setup.latency.draw(leg, locality, stream) + extra_delay);
 
         if setup.is_fifo {
             delay = link.keep_in_order(now, delay);

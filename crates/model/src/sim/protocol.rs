@@ -11,7 +11,7 @@ use rand_xoshiro::rand_core::Rng;
 use crate::protocols::version::VersionVector;
 use crate::sim::controller::Controller;
 use crate::sim::history::{Command, Outcome};
-use crate::sim::latency::{Latency, Leg};
+use crate::sim::latency::{Latency, Leg, Locality};
 use crate::units::ids::{Endpoint, OpId, ShortStr};
 use crate::units::prng::SimRng;
 use crate::units::tick::Tick;
@@ -263,8 +263,7 @@ impl<P: Protocol> Outbox<'_, P> {
 
     /// Samples a delay from `latency` with this replica's RNG.
     pub fn delay(&mut self, latency: Latency) -> Tick {
-        let is_remote = true;
-        latency.draw(Leg::Write, is_remote, self.rng)
+        latency.draw(Leg::Write, Locality::Remote, self.rng)
     }
 
     /// Returns the ids of all other replicas.

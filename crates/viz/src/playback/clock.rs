@@ -38,6 +38,14 @@ type OnFrame = Closure<dyn FnMut(f64)>;
 /// A cache entry: its key, its value, and whether the current render uses it.
 type CacheEntry = (MemoKey, Rc<dyn Any>, bool);
 
+/// What the clock does after a jump.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AfterJump {
+    Pause,
+    /// Plays on, unless motion is reduced.
+    Play,
+}
+
 /// A segment of a run to play automatically.
 #[derive(Debug, Clone, Copy)]
 pub struct PlaySegment {
@@ -159,12 +167,11 @@ impl PlaybackClock {
         self.drawn_at.set(self.at.get());
     }
 
-    /// Moves to `at`, and plays on from there if `plays` is set and motion is not reduced.
-    pub fn jump(self: &Rc<Self>, at: Tick, plays: bool) {
+    pub fn jump(self: &Rc<Self>, at: Tick, then: AfterJump) {
         self.pause();
         self.at.set(at.min(self.end()));
         self.drawn_at.set(self.at.get());
-        if plays && IS_BROWSER && at < self.end() && !browser::prefers_reduced_motion() {
+        if then == AfterJump::Play && IS_BROWSER && at < self.end() && !browser::prefers_reduced_motion() {
             self.play();
         }
     }

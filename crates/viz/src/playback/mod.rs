@@ -26,7 +26,7 @@ use yew::prelude::*;
 
 pub use self::animated::animated;
 use self::clock::PlaybackClock;
-pub use self::clock::{PlaySegment, Rewind};
+pub use self::clock::{AfterJump, PlaySegment, Rewind};
 use self::timeline::Clip;
 pub use self::timeline::Timeline;
 use super::playback::trace_index::TraceIndex;
@@ -233,16 +233,15 @@ impl Playhead {
         Playhead::from_clock(&self.clock)
     }
 
-    /// Moves to `at` and, if `plays` is set and motion is not reduced, plays on from there. For use during a render.
-    pub fn jumped(self, at: Tick, plays: bool) -> Playhead {
-        self.clock.jump(at, plays);
+    /// Moves to `at`. For use during a render.
+    pub fn jumped(self, at: Tick, then: AfterJump) -> Playhead {
+        self.clock.jump(at, then);
         Playhead::from_clock(&self.clock)
     }
 
     /// Moves to `at` and pauses there. For use during a render.
     pub fn paused_at(self, at: Tick) -> Playhead {
-        let plays = false;
-        self.jumped(at, plays)
+        self.jumped(at, AfterJump::Pause)
     }
 
     /// Pauses at the position that the caller last gave. For use during a render.
@@ -252,8 +251,8 @@ impl Playhead {
     }
 
     /// Like [`Self::jumped`], for use in event handlers.
-    pub fn jump(&self, at: Tick, plays: bool) {
-        self.clock.jump(at, plays);
+    pub fn jump(&self, at: Tick, then: AfterJump) {
+        self.clock.jump(at, then);
         if !self.clock.is_playing.get() {
             self.clock.settle();
         }

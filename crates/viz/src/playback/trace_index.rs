@@ -18,46 +18,50 @@ pub struct TraceIndex {
     stops: Vec<Tick>,
     /// Indices of the events that have a line in the log.
     lines: Vec<u32>,
-    /// Whether routine messages such as pings are shown.
-    shows_routine: bool,
+    routine: Routine,
     /// Adjacency matrix: one bit for each pair of endpoints that exchange a message.
     adjacency: [u64; Endpoint::COUNT],
     end: Tick,
 }
 
+/// Whether routine messages such as pings are shown.
+#[derive(Clone, Copy, PartialEq)]
+enum Routine {
+    Shown,
+    Hidden,
+}
+
 impl TraceIndex {
     /// Indexes a trace, hiding routine messages, which would bury the important ones.
     pub fn new(recording: Rc<dyn Recording>) -> Rc<TraceIndex> {
-        let shows_routine = false;
-        TraceIndex::build(recording, shows_routine)
+        TraceIndex::build(recording, Routine::Hidden)
     }
 
     /// Returns an index of the same trace that includes routine messages.
     pub fn with_routine(&self) -> Rc<TraceIndex> {
-        let shows_routine = true;
-        TraceIndex::build(self.recording.clone(), shows_routine)
+        TraceIndex::build(self.recording.clone(), Routine::Shown)
     }
 
     /// Returns whether any message is hidden.
     pub fn hides_messages(&self) -> bool {
         let sent = || (0..).map(MessageId).take(self.recording.messages().len());
-        !self.shows_routine && sent().any(|message| self.recording.is_routine(message))
+        self.routine == Routine::Hidden && sent().any(|message| self.recording.is_routine(message))
     }
 
     pub fn shows_routine(&self) -> bool {
-        self.shows_routine
+        self.routine == Routine::Shown
     }
 
     /// Returns whether a message is shown.
     fn shows(&self, message: MessageId) -> bool {
-        self.shows_routine || !self.recording.is_routine(message)
+        self.routine == Routine::Shown || !self.recording.is_routine(message)
     }
 
-    fn build(recording: Rc<dyn Recording>, shows_routine: bool) -> Rc<TraceIndex> {
+    fn build(recording: Rc<dyn Recording>, routine: Routine) -> Rc<TraceIndex> {
         let mut stops: Vec<Tick> = Vec::new();
         let mut lines = Vec::new();
         let mut steps = Vec::new();
-        let is_shown = |message: MessageId| shows_routine || !recording.is_routine(message);
+        let is_shown = |message: MessageId| routine == Routine::Shown || !recording.is_routine(message);
         for (event_index, event) in (0..).zip(recording.events()) {
             if event.kind.message().is_some_and(|message| !is_shown(message)) {
                 continue;
@@ -81,7 +85,7 @@ impl TraceIndex {
             steps,
             stops,
             lines,
-            shows_routine,
+            routine,
         })
     }
 

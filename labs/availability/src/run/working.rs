@@ -63,7 +63,8 @@ pub fn formula(config: &AvailabilityConfig, step: &derivation::Step, digits: Dig
     match &step.rule {
         Rule::Formula(formula) => {
             let is_series = matches!(config.diagram.block(&step.path), Some(Block::Series(_)));
-            expression(formula, is_series || !step.given.is_empty(), digits)
+            let style = if is_series || !step.given.is_empty() { Factors::Listed } else { Factors::Powers };
+            expression(formula, style, digits)
         }
         Rule::Standby { n, ratio } => standby(usize::from(*n), &six_digits(*ratio), config.mission.is_some()),
         Rule::Cases { weight, if_up, if_down, .. } => {
@@ -73,8 +74,15 @@ pub fn formula(config: &AvailabilityConfig, step: &derivation::Step, digits: Dig
     }
 }
 
-/// Writes a formula, whose members may be groups. `lists_factors` prefers `a × a` to `a²`.
-fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String {
+/// How equal factors are written: `a × a` or `a²`.
+#[derive(Clone, Copy, PartialEq)]
+enum Factors {
+    Listed,
+    Powers,
+}
+
+/// Writes a formula, whose members may be groups.
+fn expression(formula: &Formula, style: Factors, digits: Digits) -> String {
     let Formula { k, members, value, .. } = formula;
     if members.is_empty() {
         return digits(*value);
@@ -82,9 +90,9 @@ fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String 
 
     let factors =
         |write: fn(&Formula, Digits) -> String| members.iter().map(|it| write(it, digits)).collect::<Vec<_>>();
-    if lists_factors && *k == members.len() {
+    if style == Factors::Listed && *k == members.len() {
         factors(factor).join(" × ")
-    } else if lists_factors && *k == 1 {
+    } else if style == Factors::Listed && *k == 1 {
         format!("1 − {}", factors(complement).join(" × "))
     } else {
         at_least(*k, &members.iter().map(|member| member.value).collect::<Vec<_>>(), digits)
@@ -93,8 +101,7 @@ fn expression(formula: &Formula, lists_factors: bool, digits: Digits) -> String 
 
 /// Writes the probability that a member is up, in brackets unless it is a product.
 fn factor(member: &Formula, digits: Digits) -> String {
-    let lists_factors = true;
-    let written = expression(member, lists_factors, digits);
+    let written = expression(member, Factors::Listed, digits);
     let is_product = member.k == member.members.len();
     if is_product { written } else { format!("({written})") }
 }

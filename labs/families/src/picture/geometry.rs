@@ -2,6 +2,8 @@
 
 use faultline_viz::shapes::{Curve, picture_size};
 
+use super::words::Wording;
+
 /// The height of the data centres' headings.
 pub const HEAD: i32 = 20;
 pub const LANE_HEIGHT: i32 = 93;
@@ -77,6 +79,10 @@ impl Geometry {
         let end = lost_x.map_or([to_x - direction * end, edge], |x| [x, edge + side * 13]);
         let reach = direction * 14.min((end[0] - start).abs() / 2);
         [[start, edge], [start + reach, top], [end[0] - reach, top], end]
+    }
+
+    pub fn wording(self) -> Wording {
+        if self.is_narrow { Wording::Short } else { Wording::Full }
     }
 }
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::geometry::{Geometry, SERVER_HEIGHT, along, chip_width, fitted, middle, top};
 use super::view_model::{ArrowFrame, Client, ComparisonFrame, Item, LaneFrame, Role, Server, Status};
-use super::words;
+use super::words::{self, Wording};
 use crate::strings::family;
 
 /// The width of the bar that grows while a client waits, and the number of hops that fill it.
@@ -137,8 +137,8 @@ impl LaneView<'_> {
         // The third client has no wire.
         let detour = client.map(|client| client.operation().replica).filter(|server| site == 2 && *server != site);
         let detour = detour.map(|server| format!(" at {}", words::server_name(server))).unwrap_or_default();
-        let is_narrow = self.geometry.is_narrow;
-        let status = client.map(|client| fitted(&words::status(&client, is_narrow), if is_narrow { 60 } else { 76 }));
+        let room = if self.geometry.is_narrow { 60 } else { 76 };
+        let status = client.map(|client| fitted(&words::status(&client, self.geometry.wording()), room));
         let filled = client.map_or(0, |client| self.bar_length(&client));
         html! {
             <g class={classes!("client", has_failed.then_some("failed"))}>
@@ -156,8 +156,7 @@ impl LaneView<'_> {
         let Some(client) = self.lane().clients[2] else { return Html::default() };
         let name = words::client_name(client.operation().client);
         let server = words::server_name(client.operation().replica);
-        let is_narrow = true;
-        let status = fitted(&words::status(&client, is_narrow), 76);
+        let status = fitted(&words::status(&client, Wording::Short), 76);
         let class = if client.status.is_anomaly() { "end haloed red" } else { "end haloed" };
         text(class, [self.geometry.width - 5, top(self.index) + 15], SMALL, format!("{name} at {server}: {status}"))
     }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::clip::RunClip;
 use faultline_lab_kit::descriptor::StaticViewProps;
+use faultline_lab_kit::layout::Outcomes;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::sim::live_params::config_at;
 use faultline_model::units::tick::Tick;
@@ -37,8 +38,7 @@ pub fn picture(config: &FamiliesConfig, is_narrow: bool) -> Html {
         let columns = CASES.map(|case| Some(scores(config, case)));
         picture.panel = Panel::Scorecard(Box::new(Scorecard { columns, current, on_run: None }));
     }
-    let is_asking = false;
-    picture.view(&ComparisonFrame::at(&comparison, at, is_asking))
+    picture.view(&ComparisonFrame::at(&comparison, at, Outcomes::Shown))
 }
 
 fn plain_picture(config: &FamiliesConfig, comparison: &Comparison, is_narrow: bool) -> Picture {
@@ -54,11 +54,10 @@ fn clip(props: &StaticViewProps) -> RunClip {
     let picture = plain_picture(&config, &comparison, is_narrow);
     let drawn = comparison.clone();
     let captioned = comparison.clone();
-    let is_asking = false;
     RunClip {
         stops: comparison.stops.clone(),
-        frame: Rc::new(move |at| picture.view(&ComparisonFrame::at(&drawn, at, is_asking))),
-        caption: Rc::new(move |at| strip_terms(&caption(&ComparisonFrame::at(&captioned, at, is_asking)))),
+        frame: Rc::new(move |at| picture.view(&ComparisonFrame::at(&drawn, at, Outcomes::Shown))),
+        caption: Rc::new(move |at| strip_terms(&caption(&ComparisonFrame::at(&captioned, at, Outcomes::Shown)))),
         result: Rc::new(move |at| latest_results(&comparison, at)),
     }
 }

@@ -107,7 +107,7 @@ fn site(frame: &ComparisonFrame, geometry: Geometry, server: u8) -> Html {
     html! {
         <g>
             { rounded_rect(if state == SiteState::Down { Tone::Ghost } else { Tone::Paper }, corner, size, 5) }
-            { text(class, [geometry.server_x(server), 16], SMALL, words::site(server, state, geometry.is_narrow)) }
+            { text(class, [geometry.server_x(server), 16], SMALL, words::site(server, state, geometry.wording())) }
         </g>
     }
 }

@@ -1,5 +1,6 @@
 //! The three lanes at one instant. The picture, its text alternative, the caption and the scorecard all read it.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::protocols::versions::Conflicts;
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::sim::protocol::StoredValue;
@@ -130,18 +131,18 @@ impl Status {
 }
 
 impl<'a> ComparisonFrame<'a> {
-    pub fn at(comparison: &'a Comparison, at: Tick, is_asking: bool) -> ComparisonFrame<'a> {
-        let lanes = comparison.lanes.each_ref().map(|lane| LaneFrame::at(lane, at, is_asking));
+    pub fn at(comparison: &'a Comparison, at: Tick, outcomes: Outcomes) -> ComparisonFrame<'a> {
+        let lanes = comparison.lanes.each_ref().map(|lane| LaneFrame::at(lane, at, outcomes));
         ComparisonFrame { faults: comparison.lanes[0].faults_at(at), lanes, hop: comparison.hop }
     }
 }
 
 impl<'a> LaneFrame<'a> {
-    fn at(lane: &'a Lane, at: Tick, is_asking: bool) -> LaneFrame<'a> {
+    fn at(lane: &'a Lane, at: Tick, outcomes: Outcomes) -> LaneFrame<'a> {
         let started = &lane.requests[..lane.requests.partition_point(|request| request.operation.invoked <= at)];
         let clients = [0, 1, 2].map(|site| {
             let local = started.iter().filter(|request| request.operation.client % 3 == site);
-            local.max_by_key(|request| latest_news(request, at)).map(|request| Client::at(request, at, is_asking))
+            local.max_by_key(|request| latest_news(request, at)).map(|request| Client::at(request, at, outcomes))
         });
         let mut arrows = Vec::new();
         for request in started {
@@ -177,11 +178,11 @@ fn latest_news(request: &Request, at: Tick) -> (Tick, bool) {
 }
 
 impl<'a> Client<'a> {
-    pub fn at(request: &'a Request, at: Tick, is_asking: bool) -> Client<'a> {
+    pub fn at(request: &'a Request, at: Tick, outcomes: Outcomes) -> Client<'a> {
         let returned = request.operation.returned.filter(|returned| *returned <= at);
         let status = match returned {
             Some(_) => Status::of_ended(request, at),
-            None if is_asking => Status::Unknown,
+            None if outcomes == Outcomes::Hidden => Status::Unknown,
             None => Status::Waiting,
         };
         let waited = returned.unwrap_or(at) - request.operation.invoked;
@@ -256,7 +257,7 @@ fn items_at(lane: &Lane, server: u8, at: Tick, clients: &[Option<Client>]) -> Ve
         .iter()
         .flatten()
         .filter(|client| has_discarded(lane, server, at, client))
-        .map(|client| Item::new(written(client.operation()), client.operation(), true));
+        .map(|client| Item { is_discarded: true, ..Item::new(written(client.operation()), client.operation()) });
 
     let mut items: Vec<Item> = Vec::new();
     for item in stored.chain(discarded) {
@@ -274,22 +275,21 @@ fn has_discarded(lane: &Lane, server: u8, at: Tick, client: &Client) -> bool {
 }
 
 impl Item {
-    fn new(label: String, write: &Operation, is_discarded: bool) -> Item {
-        Item { label, write: write.id, client: write.client, is_discarded }
+    fn new(label: String, write: &Operation) -> Item {
+        Item { label, write: write.id, client: write.client, is_discarded: false }
     }
 }
 
 /// Splits a stored value into items, each with the write that made it.
 fn items_of(lane: &Lane, stored: &StoredValue) -> Vec<Item> {
     let last_write = &lane.requests[stored.write.0 as usize].operation;
-    let is_discarded = false;
     let Value::Set(items) = &stored.value else {
-        return vec![Item::new(format!("{}={}", stored.key, stored.value), last_write, is_discarded)];
+        return vec![Item::new(format!("{}={}", stored.key, stored.value), last_write)];
     };
     let item = |item: &ShortStr| {
         let mut operations = lane.requests.iter().map(|request| &request.operation);
         let add = operations.find(|it| it.key == stored.key && it.command == Command::Add(*item));
-        Item::new(item.to_string(), add.unwrap_or(last_write), is_discarded)
+        Item::new(item.to_string(), add.unwrap_or(last_write))
     };
     items.iter().map(item).collect()
 }

@@ -10,6 +10,13 @@ use crate::run::faults::SiteState;
 use crate::settings::cases::Case;
 use crate::strings::family;
 
+/// The length of a label.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Wording {
+    Short,
+    Full,
+}
+
 pub fn server_name(server: u8) -> String {
     Names::LETTERS.server(server)
 }
@@ -41,7 +48,7 @@ pub fn role(role: Role) -> &'static str {
 }
 
 /// Returns the heading of a data centre.
-pub fn site(server: u8, state: SiteState, is_narrow: bool) -> String {
+pub fn site(server: u8, state: SiteState, wording: Wording) -> String {
     let name = server_name(server);
     match state {
         SiteState::Down => format!("{name} is down"),
@@ -50,7 +57,7 @@ pub fn site(server: u8, state: SiteState, is_narrow: bool) -> String {
         SiteState::Lagging => format!("{name} is lagging"),
         SiteState::Restarted => format!("{name} restarted"),
         SiteState::Reconnected => format!("{name} reconnected"),
-        SiteState::Normal => format!("{}centre {name}", if is_narrow { "" } else { "data " }),
+        SiteState::Normal => format!("{}centre {name}", if wording == Wording::Short { "" } else { "data " }),
     }
 }
 
@@ -69,11 +76,11 @@ pub fn wait(time: Tick) -> String {
 }
 
 /// Says in a word or two how a client's request stands.
-pub fn status(client: &Client, is_narrow: bool) -> String {
+pub fn status(client: &Client, wording: Wording) -> String {
     let operation = client.operation();
     match client.status {
         Status::Unknown => "?".to_owned(),
-        Status::Waiting if is_narrow && matches!(operation.command, Command::Write(_)) => {
+        Status::Waiting if wording == Wording::Short && matches!(operation.command, Command::Write(_)) => {
             format!("{} …", written(operation))
         }
         Status::Waiting => format!("{} {}", verb(&operation.command), written(operation)),
@@ -82,7 +89,7 @@ pub fn status(client: &Client, is_narrow: bool) -> String {
         Status::StaleRead => "stale read".to_owned(),
         Status::Answered if matches!(operation.outcome, Outcome::Declined(_)) => "declined".to_owned(),
         Status::Answered if !operation.command.is_write() => format!("got {}", read_value(operation)),
-        Status::Answered => format!("{}{}", if is_narrow { "" } else { "took " }, wait(client.waited)),
+        Status::Answered => format!("{}{}", if wording == Wording::Short { "" } else { "took " }, wait(client.waited)),
         failed => failure(failed).to_owned(),
     }
 }
@@ -112,16 +119,14 @@ pub fn read_value(read: &Operation) -> String {
 
 /// Describes the picture for those who cannot see it.
 pub fn description(frame: &ComparisonFrame) -> String {
-    let is_narrow = false;
-    let sites = [0, 1, 2].map(|server| site(server, frame.faults.site(server), is_narrow)).join(", ");
+    let sites = [0, 1, 2].map(|server| site(server, frame.faults.site(server), Wording::Full)).join(", ");
     format!("Three designs over the same servers: {sites}. {}", frame.lanes.each_ref().map(describe_lane).join(" "))
 }
 
 fn describe_lane(lane: &LaneFrame) -> String {
     let mut sentences: Vec<String> = (0..).zip(&lane.servers).map(|(id, server)| describe_server(id, server)).collect();
-    let is_narrow = false;
     for client in lane.clients.iter().flatten() {
-        sentences.push(format!("{}: {}.", client_name(client.operation().client), status(client, is_narrow)));
+        sentences.push(format!("{}: {}.", client_name(client.operation().client), status(client, Wording::Full)));
     }
     format!("{}: {}", family(lane.family), sentences.join(" "))
 }

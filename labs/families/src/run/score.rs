@@ -1,5 +1,6 @@
 //! The scorecard's verdicts: how each design comes out of each case.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Timeline;
 
@@ -43,8 +44,10 @@ pub enum Grade {
 /// Runs a case with the settings of `config`, and scores each design once every fault has been repaired.
 pub fn scores(config: &FamiliesConfig, case: Case) -> [Score; 3] {
     let comparison = Comparison::new(&case.applied_to(config), Tick::ZERO);
-    let is_asking = false;
-    ComparisonFrame::at(&comparison, comparison.end(), is_asking).lanes.each_ref().map(|lane| Score::new(lane, case))
+    ComparisonFrame::at(&comparison, comparison.end(), Outcomes::Shown)
+        .lanes
+        .each_ref()
+        .map(|lane| Score::new(lane, case))
 }
 
 /// Names the worst thing that a design does in a case.

@@ -1,5 +1,6 @@
 //! The main idea with which the Theory tab begins: what each design waits for, and what it may lose.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_lab_kit::sections::theory::{Chapter, figure_width, main_idea};
 use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Timeline;
@@ -8,7 +9,7 @@ use yew::prelude::*;
 
 use crate::picture::scorecard::tone;
 use crate::picture::view_model::Client;
-use crate::picture::words::{client_name, status};
+use crate::picture::words::{Wording, client_name, status};
 use crate::run::comparison::Comparison;
 use crate::run::lane::Lane;
 use crate::run::score::{Score, scores};
@@ -83,26 +84,23 @@ impl WaitFigure {
     fn bar(&self, row_top: i32, nth: i32, client: &Client) -> Html {
         let y = row_top + 24 + nth * 20;
         let length = (client.waited.0 * (self.width as u64 - BESIDE_BARS) / self.longest.0) as i32 + 1;
-        let is_narrow = true;
         html! {
             <>
                 { text("start soft", [2, y + 12], FONT_SIZE, client_name(client.operation().client)) }
                 { rect(if nth == 0 { Tone::Pen } else { Tone::Wash }, [36, y], [length, 14]) }
-                { text("start", [42 + length, y + 12], FONT_SIZE, status(client, is_narrow)) }
+                { text("start", [42 + length, y + 12], FONT_SIZE, status(client, Wording::Short)) }
             </>
         }
     }
 
     fn describe_row(&self, lane: &Lane, score: &Score) -> String {
-        let is_narrow = false;
         let waits: Vec<String> = clients(lane, self.end)
-            .map(|client| format!("{}: {}", client_name(client.operation().client), status(&client, is_narrow)))
+            .map(|client| format!("{}: {}", client_name(client.operation().client), status(&client, Wording::Full)))
             .collect();
         format!("{}. {}. Both at once: {}. ", family(lane.family), waits.join(". "), score.text)
     }
 }
 
 fn clients(lane: &Lane, at: Tick) -> impl Iterator<Item = Client<'_>> {
-    let is_asking = false;
-    lane.requests.iter().map(move |request| Client::at(request, at, is_asking))
+    lane.requests.iter().map(move |request| Client::at(request, at, Outcomes::Shown))
 }

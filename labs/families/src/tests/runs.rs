@@ -1,5 +1,6 @@
 //! Tests of the picture's view model against the model's checkers and closed forms.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_model::analysis::checks::Property;
@@ -27,7 +28,7 @@ fn comparison(query: &str) -> Comparison {
 }
 
 fn last_frame(comparison: &Comparison) -> ComparisonFrame<'_> {
-    ComparisonFrame::at(comparison, comparison.end(), false)
+    ComparisonFrame::at(comparison, comparison.end(), Outcomes::Shown)
 }
 
 /// Returns every case under a spread of settings.
@@ -117,7 +118,7 @@ fn the_scorecard_is_the_same_at_any_distance() {
 fn no_design_is_charged_before_the_repair_and_the_old_leader_is_stale() {
     for query in ["acks=0&run=cut", "live=190ms&acks=0&clients=turns&do=5 partition r0 | r1 r2;1460 heal"] {
         let (repair, comparison) = (config(query).scenario.steps.last().expect("a repair").at, comparison(query));
-        let frame = ComparisonFrame::at(&comparison, repair - Tick(1), false);
+        let frame = ComparisonFrame::at(&comparison, repair - Tick(1), Outcomes::Shown);
         assert_eq!(
             frame.lanes[0].servers.each_ref().map(|it| it.role),
             [Role::StaleLeader, Role::Leader, Role::Follower]
@@ -136,7 +137,7 @@ fn the_caption_and_the_picture_describe_the_same_moment() {
     for config in all_cases().chain(live).chain([FamiliesConfig::default()]) {
         let comparison = Comparison::new(&config, Tick::ZERO);
         for at in &comparison.stops {
-            let frame = ComparisonFrame::at(&comparison, *at, false);
+            let frame = ComparisonFrame::at(&comparison, *at, Outcomes::Shown);
             let (said, drawn) = (strip_terms(&caption(&frame)), description(&frame));
             let context = format!("“{said}” beside “{drawn}” at {at} of {}", config.to_query());
             for name in ["Ana", "Ben", "Cleo"] {
@@ -162,7 +163,7 @@ fn a_stale_read_names_its_server_and_the_controls_state_the_quorum_rule() {
 #[test]
 fn an_open_question_hides_what_a_waiting_client_will_get() {
     let comparison = comparison("acks=0&run=both");
-    let frame = ComparisonFrame::at(&comparison, Tick(12_000), true);
+    let frame = ComparisonFrame::at(&comparison, Tick(12_000), Outcomes::Hidden);
     assert_eq!(frame.lanes.each_ref().map(|lane| lane.clients[1].map(|ben| ben.status)), [Some(Status::Unknown); 3]);
 }
 

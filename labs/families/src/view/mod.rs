@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::frame::{PageSlots, caption_of};
-use faultline_lab_kit::layout::{Tab, use_layout};
+use faultline_lab_kit::layout::{Outcomes, Tab, use_layout};
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::page_state::{Mode, scene};
@@ -107,8 +107,8 @@ pub fn FamiliesLab() -> Html {
         class: "simulated families side-by-side",
         aria_labels: ["The three designs", "Guide and controls"],
         fingerprint: fingerprint.is_some().then_some(&known_fingerprint),
-        picture: picture_view(comparison.clone(), picture, &playhead, layout.is_asking()),
-        caption: caption_view(&session.config, comparison, &playhead, layout.is_asking()),
+        picture: picture_view(comparison.clone(), picture, &playhead, layout.outcomes()),
+        caption: caption_view(&session.config, comparison, &playhead, layout.outcomes()),
         clock: Some(finite_transport(&playhead, &[])),
         selection: (can_act && props.selection.is_open()).then(|| rest.view(|rest| (rest.action_menu)(&props))),
         playhead: Some(playhead),
@@ -157,24 +157,24 @@ fn story_cases(story: &[Exercise]) -> Vec<Option<Case>> {
 
 const KEYBOARD_HELP: &str = "The run. Space plays and pauses, and the arrow keys step forwards and backwards.";
 
-fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, is_asking: bool) -> Html {
-    let onkeydown = (!is_asking).then(|| playhead.on_key());
+fn picture_view(comparison: Rc<Comparison>, picture: Picture, playhead: &Playhead, outcomes: Outcomes) -> Html {
+    let onkeydown = (outcomes == Outcomes::Shown).then(|| playhead.on_key());
     html! {
         <div class="squared" role="group" tabindex="0" aria-label={KEYBOARD_HELP} data-setting="run do" {onkeydown}>
-            { animated(playhead, move |at| picture.view(&ComparisonFrame::at(&comparison, at, is_asking))) }
+            { animated(playhead, move |at| picture.view(&ComparisonFrame::at(&comparison, at, outcomes))) }
         </div>
     }
 }
 
-fn caption_view(config: &FamiliesConfig, comparison: Rc<Comparison>, playhead: &Playhead, is_asking: bool) -> Html {
+fn caption_view(config: &FamiliesConfig, comparison: Rc<Comparison>, playhead: &Playhead, outcomes: Outcomes) -> Html {
     let is_live = playhead.is_open_ended();
     let size_limit = if is_live { Limit::of_size(config) } else { None };
 
     let text = animated(playhead, move |at| {
         let text = match Limit::of_time(at).or(size_limit) {
-            _ if is_asking => ASKING.to_owned(),
+            _ if outcomes == Outcomes::Hidden => ASKING.to_owned(),
             Some(limit) if is_live => limit.caption(),
-            _ => caption(&ComparisonFrame::at(&comparison, at, is_asking)),
+            _ => caption(&ComparisonFrame::at(&comparison, at, outcomes)),
         };
         memo(text, |text| with_terms(text))
     });

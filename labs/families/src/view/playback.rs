@@ -6,8 +6,7 @@ use faultline_lab_kit::page_state::autoplay::use_autoplay;
 use faultline_lab_kit::page_state::cues::use_has_moved;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::units::tick::Tick;
-use faultline_viz::playback::Place;
-use faultline_viz::playback::{Playhead, Rewind, Timeline, use_timeline};
+use faultline_viz::playback::{AfterJump, Place, Playhead, Rewind, Timeline, use_timeline};
 use yew::prelude::*;
 
 use crate::run::comparison::{Comparison, horizon};
@@ -39,8 +38,8 @@ pub fn use_playback(session: &Session<FamiliesConfig>) -> (Rc<Comparison>, Playh
     let playhead = use_timeline(comparison.clone(), at, &on_rest);
     playhead.set_rewind(Rewind { from: until.unwrap_or_default(), selected: None });
     let playhead = if has_moved && is_live {
-        let plays = scenario.at.is_none() && session.mode().runs_on();
-        playhead.jumped(at, plays)
+        let then = if scenario.at.is_none() && session.mode().runs_on() { AfterJump::Play } else { AfterJump::Pause };
+        playhead.jumped(at, then)
     } else {
         playhead
     };

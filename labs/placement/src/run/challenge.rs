@@ -98,8 +98,7 @@ fn goal_fan_out(run: &PlacementRun, kind: QueryKind, limit: u32, now: u32) -> Co
 /// Returns a condition that is never met beside the example.
 fn in_large_run(config: &PlacementConfig, text: impl Into<ConditionText>, is_met: bool) -> Condition {
     if config.example.is_shown {
-        let needs_example = false;
-        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, needs_example), false);
+        return Condition::new(format!("{}, in a large run (see Settings)", text.into().wanted), false);
     }
     Condition::new(text, is_met)
 }

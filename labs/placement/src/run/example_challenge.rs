@@ -7,7 +7,6 @@ use faultline_platform::format::pluralise;
 
 use super::super::run::PlacementRun;
 use super::super::settings::PlacementConfig;
-use super::super::strings;
 
 const KEY_SETS: [KeySet; 2] = [KeySet::Names, KeySet::Timestamps];
 
@@ -43,8 +42,10 @@ pub fn add_measures(table: &mut Table<PlacementConfig, PlacementRun>) {
 /// Returns a condition that is never met beside a large run.
 fn in_example(config: &PlacementConfig, text: impl Into<ConditionText>, is_met: bool) -> Condition {
     if !config.example.is_shown {
-        let needs_example = true;
-        return Condition::new(strings::goal_in_other_picture(&text.into().wanted, needs_example), false);
+        return Condition::new(
+            format!("{}, in the example with twelve keys (see Settings)", text.into().wanted),
+            false,
+        );
     }
     Condition::new(text, is_met)
 }

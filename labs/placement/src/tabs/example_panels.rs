@@ -35,8 +35,7 @@ fn figure(is_narrow: bool) -> Html {
     let quartiles = Ranges::new(Axis::FirstLetter, [3, 6, 12]).expect("the boundaries rise");
     let scenes = [quartiles, Ranges::equal(Axis::Hash)].map(|ranges| {
         let config = ExampleConfig { is_shown: true, ranges, requests: Requests::RangeQuery, ..Default::default() };
-        let is_asking = false;
-        ExampleScene::new(&config, is_narrow, is_asking)
+        ExampleScene::new(&config, is_narrow)
     });
     let results = scenes.each_ref().map(|scene| idea_result(&scene.config, &scene.outcome));
 

@@ -16,7 +16,7 @@ use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair};
 use faultline_model::protocols::quorum_system::RoundTrips;
 use faultline_model::protocols::version::COUNTED_MAX;
-use faultline_model::sim::latency::{Latency, Leg};
+use faultline_model::sim::latency::{Latency, Leg, Locality};
 use faultline_model::sim::network::NetworkSetup;
 use faultline_model::sim::world::Setup;
 use faultline_model::units::decimal::Decimal;
@@ -459,8 +459,8 @@ impl Config for QuorumConfig {
             self.forget_earlier_quorums();
         }
 
-        let is_remote = true;
-        let round_trip_ms = self.latency.mean_ms(Leg::Write, is_remote) + self.latency.mean_ms(Leg::Ack, is_remote);
+        let round_trip_ms =
+            self.latency.mean_ms(Leg::Write, Locality::Remote) + self.latency.mean_ms(Leg::Ack, Locality::Remote);
         let round_trip = Tick::from_millis(round_trip_ms.ceil() as u64);
         if key == "lat" && round_trip >= self.timeout {
             self.timeout = (round_trip + round_trip).min(TIMEOUT_MAX);

@@ -15,7 +15,7 @@ use faultline_lab_kit::sim::page::SimPage;
 use faultline_model::protocols::raft::Role;
 use faultline_model::protocols::raft::election::kth_answer;
 use faultline_model::sim::history::Command;
-use faultline_model::sim::latency::Leg;
+use faultline_model::sim::latency::{Leg, Locality};
 use faultline_model::sim::scenario::Action;
 use faultline_model::sim::world::run_until;
 use faultline_model::units::tick::Tick;
@@ -93,8 +93,7 @@ fn settings(page: &RaftPage) -> Html {
 /// Describes the expected commit latency from the closed form, assuming exponential round-trip times.
 fn commit_latency_hint(config: &RaftConfig) -> String {
     let n = config.servers;
-    let is_remote = false;
-    let round_trip_ms = 2.0 * config.latency.mean_ms(Leg::Write, is_remote);
+    let round_trip_ms = 2.0 * config.latency.mean_ms(Leg::Write, Locality::Local);
     let [majority, all] = [n / 2, n - 1].map(|k| fixed(kth_answer(round_trip_ms, k, n - 1), 1));
     format!(
         "A majority needs the {} fastest of {} followers. If round trips took exponential times with the same mean, \

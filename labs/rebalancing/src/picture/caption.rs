@@ -160,6 +160,7 @@ fn balance(state: &State) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_lab_kit::layout::Outcomes;
     use faultline_lab_kit::settings::setting::Config;
 
     use super::*;
@@ -181,7 +182,7 @@ mod tests {
         ] {
             let config = RebalancingConfig::from_query(query).0;
             let run = RebalancingRun::compute(&config);
-            let text = caption(&config, run.result(config.kind), &ViewModel::new(&config, &run, false));
+            let text = caption(&config, run.result(config.kind), &ViewModel::new(&config, &run, Outcomes::Shown));
             assert!(text.contains(expected), "{query}: {text}");
         }
     }

@@ -197,7 +197,7 @@ mod tests {
     #[test]
     fn every_photo_has_a_place_of_its_own_on_both_sides_and_can_be_pressed_there() {
         for (query, is_upright) in photo_queries().iter().flat_map(|query| [(query, false), (query, true)]) {
-            let (vm, frame) = (view_model(query, false), PictureFrame::new(is_upright, true));
+            let (vm, frame) = (view_model(query), PictureFrame::new(is_upright, true));
             for spots in sides(&vm, &frame) {
                 assert_eq!(spots.len(), 20, "{query}");
                 for (nth, spot) in spots.iter().enumerate() {

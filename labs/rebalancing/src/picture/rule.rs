@@ -141,7 +141,7 @@ mod tests {
     #[test]
     fn a_photo_moves_exactly_if_its_part_of_the_rule_is_marked() {
         for query in photo_queries() {
-            let vm = view_model(&query, false);
+            let vm = view_model(&query);
             for photo in &vm.photos {
                 let hash = u64::from(photo.hash);
                 let agrees = match vm.rule.as_ref().expect("a rule") {
@@ -160,16 +160,14 @@ mod tests {
 
     #[test]
     fn a_newcomer_can_be_found_among_many_virtual_nodes() {
-        let Some(Rule::Ring(ring)) = view_model("n=10&v=80&keys=100", false).rule else { panic!("no ring") };
+        let Some(Rule::Ring(ring)) = view_model("n=10&v=80&keys=100").rule else { panic!("no ring") };
         assert_eq!(ring.tokens.iter().filter(|(_, id)| *id == 10).count(), 80);
         assert!(ring.tokens.len() <= 81 && ring.moved.iter().all(|[_, end]| ring.tokens.contains(&(*end, 10))));
     }
 
     #[test]
     fn shard_schemes_draw_every_shard() {
-        let Some(Rule::Shards(loads)) = view_model("scheme=fixed&n=7&shards=64", false).rule else {
-            panic!("no shards")
-        };
+        let Some(Rule::Shards(loads)) = view_model("scheme=fixed&n=7&shards=64").rule else { panic!("no shards") };
         assert_eq!(loads.iter().map(|load| load.n_held()).collect::<Vec<_>>(), [8; 8]);
         assert_eq!(loads[7], Load { n_arrived: 8, ..Load::default() });
     }
@@ -177,7 +175,7 @@ mod tests {
     #[test]
     fn the_highest_score_is_the_owners() {
         for key in ["ann", "bob", "cat", "dan"] {
-            let vm = view_model(&format!("scheme=rendezvous&w=n1=3&keys=10&key={key}"), false);
+            let vm = view_model(&format!("scheme=rendezvous&w=n1=3&keys=10&key={key}"));
             let Some(Rule::Scores(scores)) = &vm.rule else { panic!("no scores") };
             let owner = vm.lookup.owners.and_then(|[_, owner]| vm.index_of(owner)).expect("an owner");
             assert_eq!(scores.iter().max(), Some(&scores[owner]));

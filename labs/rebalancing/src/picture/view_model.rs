@@ -2,6 +2,7 @@
 //!
 //! While a question is open, it holds nothing that the change causes, so no view can give the answer away.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::partitioning::placement::hash::hash_key;
 use faultline_model::partitioning::placement::rebalance::{Change, Placement, Stage, State, nodes_after};
 use faultline_model::partitioning::placement::ring::Node;
@@ -74,17 +75,17 @@ pub enum Tally {
 }
 
 impl ViewModel {
-    pub fn new(config: &RebalancingConfig, run: &RebalancingRun, is_asking: bool) -> ViewModel {
+    pub fn new(config: &RebalancingConfig, run: &RebalancingRun, outcomes: Outcomes) -> ViewModel {
         let result = run.result(config.kind);
-        let tally = if is_asking { Tally::Hidden } else { tally(result, config.at) };
+        let tally = if outcomes == Outcomes::Hidden { Tally::Hidden } else { tally(result, config.at) };
         let photos = photos(config, result, matches!(tally, Tally::Moved { .. }));
-        let placements = placements(config, result, is_asking);
+        let placements = placements(config, result, outcomes);
         let lookup = match photos.get(config.photo) {
             Some(photo) => photo_lookup(PHOTOS[config.photo].0, photo),
-            None => key_lookup(config, result, placements.as_ref(), is_asking),
+            None => key_lookup(config, result, placements.as_ref(), outcomes),
         };
         let n_keys = result.states(config.at).map_or(result.n_keys, |[_, after]| after.n_keys);
-        let servers = servers(config, result, is_asking);
+        let servers = servers(config, result, outcomes);
 
         let vm = ViewModel { kind: config.kind, rule: None, servers, photos, lookup, n_keys, tally };
         ViewModel { rule: Rule::new(config, result, placements.as_ref(), &vm), ..vm }
@@ -170,10 +171,10 @@ fn key_lookup(
     config: &RebalancingConfig,
     result: &SchemeResult,
     placements: Option<&[Placement; 2]>,
-    is_asking: bool,
+    outcomes: Outcomes,
 ) -> Lookup {
     // Without placements, the owners come from the run's states, which include the one after the change.
-    let would_reveal_answer = is_asking && placements.is_none();
+    let would_reveal_answer = outcomes == Outcomes::Hidden && placements.is_none();
     let owners = if would_reveal_answer { None } else { run::owners_of(&config.key, result, config.at, placements) };
     Lookup { name: config.key.clone(), hash: hash_key(config.key.as_bytes()), owners }
 }
@@ -191,9 +192,9 @@ fn photos(config: &RebalancingConfig, result: &SchemeResult, has_moved: bool) ->
 }
 
 /// Returns the placements to draw. A rejected change leaves the initial one.
-fn placements(config: &RebalancingConfig, result: &SchemeResult, is_asking: bool) -> Option<[Placement; 2]> {
+fn placements(config: &RebalancingConfig, result: &SchemeResult, outcomes: Outcomes) -> Option<[Placement; 2]> {
     let before = match &result.outcome {
-        Ok(_) if !is_asking => return run::placements(config, result, config.at),
+        Ok(_) if outcomes == Outcomes::Shown => return run::placements(config, result, config.at),
         Ok(_) => run::placements(config, result, config.at).map(|[before, _]| before)?,
         Err(error) if error.at.is_none() || result.kind == SchemeKind::Dynamic => return None,
         Err(_) => Placement::new(config.scheme(result.kind), &config.nodes(), 0, config.seed),
@@ -201,18 +202,18 @@ fn placements(config: &RebalancingConfig, result: &SchemeResult, is_asking: bool
     Some([before.clone(), before])
 }
 
-fn servers(config: &RebalancingConfig, result: &SchemeResult, is_asking: bool) -> Vec<Server> {
+fn servers(config: &RebalancingConfig, result: &SchemeResult, outcomes: Outcomes) -> Vec<Server> {
     let states = result.states(config.at);
     let clusters = match states {
         Some(states) => states.map(run::nodes),
         // A question must look the same whether or not the change is possible.
-        None if is_asking => [config.nodes(), nodes_after(&config.nodes(), &config.changes)],
+        None if outcomes == Outcomes::Hidden => [config.nodes(), nodes_after(&config.nodes(), &config.changes)],
         None => [config.nodes(), config.nodes()],
     };
     let is_in = |cluster: &[Node], id: u16| cluster.binary_search_by_key(&id, |node| node.id).is_ok();
     let joined = clusters[1].iter().filter(|node| !is_in(&clusters[0], node.id));
 
-    let shown_states = if is_asking { None } else { states };
+    let shown_states = if outcomes == Outcomes::Hidden { None } else { states };
     let stage = result.stage(config.at).map(|(_, stage, _)| stage);
     let servers = clusters[0].iter().chain(joined).enumerate().map(|(nth, node)| Server {
         node: *node,
@@ -240,10 +241,14 @@ pub mod tests {
 
     use super::*;
 
-    pub fn view_model(query: &str, is_asking: bool) -> ViewModel {
+    pub fn view_model(query: &str) -> ViewModel {
+        view_model_with(query, Outcomes::Shown)
+    }
+
+    fn view_model_with(query: &str, outcomes: Outcomes) -> ViewModel {
         let (config, warnings) = RebalancingConfig::from_query(query);
         assert_eq!(warnings, [], "{query}");
-        ViewModel::new(&config, &RebalancingRun::compute(&config), is_asking)
+        ViewModel::new(&config, &RebalancingRun::compute(&config), outcomes)
     }
 
     /// Returns every setting of the photos, with E at a few positions.
@@ -258,7 +263,7 @@ pub mod tests {
     #[test]
     fn the_photos_drawn_are_the_keys_counted() {
         for query in photo_queries() {
-            let vm = view_model(&query, false);
+            let vm = view_model(&query);
             for Server { node, load, .. } in &vm.servers {
                 let count = |wanted| vm.photos.iter().filter(|it| it.owners.map(|id| id == node.id) == wanted).count();
                 let [n_stayed, n_arrived, n_left] =
@@ -273,7 +278,7 @@ pub mod tests {
     #[test]
     fn wherever_e_lands_at_most_one_server_gives_up_keys() {
         for position in (0..60).filter(|position| ![5, 29, 44, 51].contains(position)) {
-            let vm = view_model(&format!("data=photos&pos={position}"), false);
+            let vm = view_model(&format!("data=photos&pos={position}"));
             assert!(vm.servers.iter().filter_map(|it| it.load).filter(|load| load.n_left > 0).count() <= 1);
         }
     }
@@ -282,7 +287,7 @@ pub mod tests {
     fn the_bars_of_generated_keys_add_up_to_the_tally() {
         for scheme in ["mod", "fixed", "dynamic", "per-node", "ring", "rendezvous", "jump"] {
             for change in ["add+2", "fail+n4", "remove+n4", "grow+3", "shrink+4", "add;+fail+n5"] {
-                let vm = view_model(&format!("scheme={scheme}&keys=500&do={change}"), false);
+                let vm = view_model(&format!("scheme={scheme}&keys=500&do={change}"));
                 let sum = |of: fn(Load) -> u32| vm.servers.iter().filter_map(|it| it.load).map(of).sum::<u32>();
                 let Tally::Moved { n, .. } = vm.tally else { panic!("{scheme} rejects {change}") };
                 let sums = [sum(Load::n_held), sum(|load| load.n_arrived), sum(|load| load.n_left)];
@@ -295,7 +300,7 @@ pub mod tests {
     fn a_question_has_no_outcome() {
         let others = ["scheme=mod", "scheme=jump&do=remove+n1", "scheme=dynamic&do=grow+10", "scheme=fixed", "v=1&do="];
         for query in photo_queries().into_iter().chain(others.map(str::to_owned)) {
-            let vm = view_model(&query, true);
+            let vm = view_model_with(&query, Outcomes::Hidden);
             assert!(vm.servers.iter().all(|server| server.load.is_none()) && vm.moved_photos().count() == 0, "{query}");
             assert!(vm.lookup.owners.is_none_or(|[before, after]| before == after), "{query}");
             match vm.rule {

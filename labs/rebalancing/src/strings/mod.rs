@@ -2,6 +2,7 @@
 
 pub mod picture;
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_model::partitioning::placement::formulas::ClosedForm;
 use faultline_model::partitioning::placement::rebalance::{
     Change, Cost, Load, MigrationSource, Stage, State, write_changes,
@@ -205,8 +206,7 @@ pub fn report(config: &RebalancingConfig, run: &RebalancingRun) -> String {
         lines.extend(stage.loads.iter().take(LOADS_MAX).map(load_line));
     }
 
-    let is_asking = false;
-    let vm = ViewModel::new(config, run, is_asking);
+    let vm = ViewModel::new(config, run, Outcomes::Shown);
     if config.has_photos() {
         lines.push(format!("Photos: {}", picture::description(&vm)));
         lines.push(format!("Caption: {}", photo_caption(&vm)));

@@ -1,5 +1,6 @@
 //! The opening of the Theory tab: which of Ana's photos each scheme moves when a server joins.
 
+use faultline_lab_kit::layout::Outcomes;
 use faultline_lab_kit::sections::theory::{self, Chapter};
 use faultline_viz::shapes::{self, Tone, chip, text};
 use yew::prelude::*;
@@ -34,8 +35,8 @@ pub fn main_idea(is_narrow: bool) -> Html {
 fn figure(is_narrow: bool) -> Html {
     let config = RebalancingConfig::default().with_keys(KeySet::Photos);
     let run = RebalancingRun::compute(&config);
-    let is_asking = false;
-    let view_model = |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, is_asking);
+    let view_model =
+        |kind: SchemeKind| ViewModel::new(&RebalancingConfig { kind, ..config.clone() }, &run, Outcomes::Shown);
     let schemes: Vec<ViewModel> = config.kinds().into_iter().map(view_model).collect();
 
     let width = if is_narrow { 320 } else { 600 };

@@ -148,23 +148,26 @@ fn node_choice(session: &RebalancingSession, remaining: &[u16]) -> Html {
 pub fn action_menu(session: &RebalancingSession) -> Html {
     let node = session.config.node;
     let remaining = session.config.remaining_nodes();
-    let can_add = true;
-    let can_leave = remaining.len() > 1 && remaining.contains(&node);
 
     html! {
         <div class="deeds whole-row" data-setting="do" role="group" aria-label={strings::ACTIONS}>
-            { action_button(session, "Add a server", Change::Add { n: 1, weight: 1 }, can_add) }
-            { action_button(session, "Double the data", Change::Grow { factor_tenths: 20 }, can_add) }
+            { action_button(session, "Add a server", Change::Add { n: 1, weight: 1 }) }
+            { action_button(session, "Double the data", Change::Grow { factor_tenths: 20 }) }
             <span class="on-server">
                 { node_choice(session, &remaining) }
-                { action_button(session, "Remove", Change::Remove(node), can_leave) }
-                { action_button(session, "Crash", Change::Fail(node), can_leave) }
+                { action_button(session, "Remove", Change::Remove(node)) }
+                { action_button(session, "Crash", Change::Fail(node)) }
             </span>
         </div>
     }
 }
 
-fn action_button(session: &RebalancingSession, name: &'static str, change: Change, is_valid: bool) -> Html {
+fn action_button(session: &RebalancingSession, name: &'static str, change: Change) -> Html {
+    let remaining = session.config.remaining_nodes();
+    let is_valid = match change {
+        Change::Remove(node) | Change::Fail(node) => remaining.len() > 1 && remaining.contains(&node),
+        _ => true,
+    };
     let is_possible = is_valid && session.config.can_change();
     let session = session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::controls::{Controls, field};
 use faultline_lab_kit::frame::{self, PageSlots};
-use faultline_lab_kit::layout::{Tab, pending_picture, use_layout};
+use faultline_lab_kit::layout::{Outcomes, Tab, pending_picture, use_layout};
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::{Session, use_session};
@@ -64,12 +64,12 @@ pub fn RebalancingLab() -> Html {
         job.output.as_ref().map(|run| if job.is_settled { config.clone() } else { run.display_config(config) });
     let run_and_config = job.output.clone().zip(displayed);
     let interaction = use_interaction();
-    let is_asking = layout.is_asking();
+    let outcomes = layout.outcomes();
 
     // The view model is expensive with many virtual nodes.
-    let memo_key = run_and_config.as_ref().map(|(run, displayed)| (Identity::of(run), displayed.clone(), is_asking));
+    let memo_key = run_and_config.as_ref().map(|(run, displayed)| (Identity::of(run), displayed.clone(), outcomes));
     let vm = use_memo(memo_key, |_| {
-        run_and_config.as_ref().map(|(run, displayed)| Rc::new(ViewModel::new(displayed, run, is_asking)))
+        run_and_config.as_ref().map(|(run, displayed)| Rc::new(ViewModel::new(displayed, run, outcomes)))
     });
 
     let page = PageSlots {
@@ -159,7 +159,6 @@ fn changes(session: &RebalancingSession, displayed: &RebalancingConfig) -> Html 
 
 /// Renders the static visualisation for a configuration.
 pub fn static_view(config: &RebalancingConfig, is_narrow: bool) -> Html {
-    let is_asking = false;
-    let vm = ViewModel::new(config, &RebalancingRun::compute(config), is_asking);
+    let vm = ViewModel::new(config, &RebalancingRun::compute(config), Outcomes::Shown);
     picture(&vm, &PictureFrame::new(is_narrow, vm.has_photos()), None)
 }

@@ -72,6 +72,7 @@ fn leaver_list(session: &Session<RebalancingConfig>) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use faultline_lab_kit::layout::Outcomes;
     use faultline_lab_kit::page_state::scene;
 
     use super::*;
@@ -79,7 +80,7 @@ mod tests {
 
     fn view_model(query: &str) -> ViewModel {
         let config: RebalancingConfig = scene::parse(&format!("data=photos&{query}"));
-        ViewModel::new(&config, &RebalancingRun::compute(&config), false)
+        ViewModel::new(&config, &RebalancingRun::compute(&config), Outcomes::Shown)
     }
 
     #[test]

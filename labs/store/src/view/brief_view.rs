@@ -54,6 +54,13 @@ pub fn open_brief(session: &Session<StoreConfig>, layout: &LabLayout, testing: &
     Some(OwnGoal { is_met, view: brief.view(is_met) })
 }
 
+/// Whether an answer starts the tour of its test.
+#[derive(Clone, Copy, PartialEq)]
+enum Tour {
+    Played,
+    Skipped,
+}
+
 impl Brief<'_> {
     fn view(&self, is_met: bool) -> Html {
         let checks = self.goal.requirements().iter().enumerate().filter_map(|(index, it)| self.check(index, it));
@@ -116,7 +123,7 @@ impl Brief<'_> {
     /// Asks why the brief is impossible, with the verdict on a wrong reason.
     fn question(&self) -> Html {
         let button = |(index, Pair([(_, first), (_, second)])): (u8, &Pair)| {
-            let onclick = self.on_answer(Test::Impossible(Some(index)), false);
+            let onclick = self.on_answer(Test::Impossible(Some(index)), Tour::Skipped);
             html! { <button type="button" {onclick}>{ dynamic_text(format!("{first} + {second}")) }</button> }
         };
         let verdict = self.chosen_reason().map(|Pair([(_, first), (_, second)])| {
@@ -132,11 +139,11 @@ impl Brief<'_> {
     }
 
     /// Returns a handler that gives an answer, and plays its run even if the answer is the same as before.
-    fn on_answer(&self, test: Test, has_tour: bool) -> Callback<MouseEvent> {
+    fn on_answer(&self, test: Test, tour: Tour) -> Callback<MouseEvent> {
         let session = self.session.clone();
         let stop = self.testing.stop.setter();
         Callback::from(move |_| {
-            stop.set((has_tour && !browser::prefers_reduced_motion()).then_some(0));
+            stop.set((tour == Tour::Played && !browser::prefers_reduced_motion()).then_some(0));
             session.restart(StoreConfig { test, trace: None, ..session.config.resumed() });
             if matches!(test, Test::On(_)) {
                 browser::scroll_up_to(&format!("#{STAGE_ID}"));
@@ -166,8 +173,7 @@ impl Brief<'_> {
 
         let replay = failure.map(|failure| {
             let name = if failure.witness.is_some() { "Replay" } else { "Show" };
-            let has_tour = false;
-            let onclick = self.on_answer(Test::On(Some(index as u8)), has_tour);
+            let onclick = self.on_answer(Test::On(Some(index as u8)), Tour::Skipped);
             html! {
                 <button type="button" class="plain" aria-label={format!("{name}: {text}")} {onclick}>
                     { dynamic_text(name) }
@@ -202,10 +208,8 @@ impl Brief<'_> {
 
     fn answers(&self) -> Vec<Html> {
         let name = if self.testing.touring().is_some() { "Testing …" } else { "Test my design" };
-        let has_tour = true;
-        let on_test = self.on_answer(Test::On(None), has_tour);
-        let has_tour = false;
-        let on_impossible = self.on_answer(Test::Impossible(None), has_tour);
+        let on_test = self.on_answer(Test::On(None), Tour::Played);
+        let on_impossible = self.on_answer(Test::Impossible(None), Tour::Skipped);
         let mut buttons = vec![
             html! {
                 <button type="button" class="primary" data-setting="test" onclick={on_test}>

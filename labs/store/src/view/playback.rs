@@ -8,8 +8,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, scene};
 use faultline_model::partitioning::store::{Client, Scenario};
 use faultline_model::units::tick::Tick;
-use faultline_viz::playback::Place;
-use faultline_viz::playback::{PlaySegment, Playhead, use_timeline};
+use faultline_viz::playback::{AfterJump, Place, PlaySegment, Playhead, use_timeline};
 use yew::prelude::*;
 
 use super::exhibit::Exhibit;
@@ -80,8 +79,8 @@ pub fn use_playback(session: &Session<StoreConfig>, exhibit: &Option<Rc<Exhibit>
         playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: None, lasts_ms: None })
     } else {
         let is_paused = config.at.is_some();
-        let plays = fixed_end.is_none() && !is_paused;
-        playhead.jumped(playhead_at, plays)
+        let then = if fixed_end.is_none() && !is_paused { AfterJump::Play } else { AfterJump::Pause };
+        playhead.jumped(playhead_at, then)
     };
 
     let playhead = use_autoplay(session, playhead);

@@ -11,7 +11,7 @@ use faultline_platform::query::{Query, is_live, with_value};
 use faultline_study::own::story_step::{self, QUESTION_VIEW, kind};
 use faultline_ui::portal::Portal;
 use faultline_ui::widgets::use_is_mounted;
-use faultline_viz::playback::{PlaySegment, Playhead};
+use faultline_viz::playback::{AfterJump, PlaySegment, Playhead};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -189,8 +189,7 @@ fn use_pause(run: &RunHandle) -> Callback<(Tick, usize)> {
             Some(_) => playhead.request_segment(PlaySegment { from: None, until: pause_at, lasts_ms: None }),
             // The time of the pause is not known yet.
             None => {
-                let plays = true;
-                playhead.jump(playhead.now(), plays);
+                playhead.jump(playhead.now(), AfterJump::Play);
             }
         }
     });

@@ -7,7 +7,7 @@ use faultline_viz::playback::Playhead;
 use yew::prelude::*;
 
 use super::list::{heading, onward};
-use crate::guide::choices::{choice_buttons, choice_keys, say_and_ask, skip_button, verdict};
+use crate::guide::choices::{choice_buttons, choice_keys, own_choice, say_and_ask, skip_button, verdict};
 use crate::layout::LabLayout;
 use crate::page_state::autoplay::has_played;
 use crate::page_state::{Move, Phase};
@@ -50,9 +50,7 @@ fn feedback_and_buttons(
         && !question.is_text_only
         && !has_played(question, Some(playhead))
     {
-        let reveals_answer = false;
-        let own_choice = choice.map(|choice| verdict(question, choice, reveals_answer));
-        return (own_choice, vec![skip_button(question, playhead)]);
+        return (choice.map(|choice| own_choice(question, choice)), vec![skip_button(question, playhead)]);
     }
 
     let mut buttons: Vec<Html> = onward(layout, question).into_iter().collect();
@@ -69,11 +67,10 @@ fn feedback(question: &Exercise, choice: Option<usize>) -> Html {
         (Answer::Choice { mistakes, .. }, Some(choice)) => mistakes.get(choice).map_or("", String::as_str),
         _ => "",
     };
-    let reveals_answer = true;
 
     html! {
         <div class={classes!("takeaway", is_wrong.then_some("wrong"))}>
-            <div>{ for choice.map(|choice| verdict(question, choice, reveals_answer)) }</div>
+            <div>{ for choice.map(|choice| verdict(question, choice)) }</div>
             <p>{ with_terms(&question.takeaway) }</p>
             <p class="belief" hidden={mistake.is_empty()}>{ dynamic_text(mistake.to_owned()) }</p>
         </div>

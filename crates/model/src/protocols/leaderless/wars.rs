@@ -22,7 +22,7 @@
 //! [`Samples::consistent_anywhere`] covers readers elsewhere.
 
 use crate::protocols::quorum_system::formulas::N_MAX;
-use crate::sim::latency::{Latency, Leg, REMOTE_MS};
+use crate::sim::latency::{Latency, Leg, Locality, REMOTE_MS};
 use crate::statistics::confidence::Proportion;
 use crate::units::decimal::Decimal;
 use crate::units::prng::{self, Fnv1a, SimRng};
@@ -47,7 +47,7 @@ pub struct Samples {
 /// One replica's samples for all trials.
 #[derive(Clone, Debug)]
 struct ReplicaSamples {
-    is_remote: bool,
+    locality: Locality,
     rng: SimRng,
     trials: Vec<Legs>,
 }
@@ -137,7 +137,8 @@ impl Samples {
         let n_trials = n_trials.min(TRIALS_MAX);
         for i in self.replicas.len()..n {
             let rng = prng::stream(self.seed, "wars", &format!("r{i}"));
-            self.replicas.push(ReplicaSamples { is_remote: i > 0, rng, trials: Vec::new() });
+            let locality = if i == 0 { Locality::Local } else { Locality::Remote };
+            self.replicas.push(ReplicaSamples { locality, rng, trials: Vec::new() });
         }
         let mut left = (budget_draws / N_LEGS).max(1);
         while let Some(replica) = self.replicas[..n].iter_mut().min_by_key(|replica| replica.trials.len()) {
@@ -235,7 +236,7 @@ impl ReplicaSamples {
     }
 
     fn draw(&mut self, latency: Latency) {
-        let mut leg = |leg| latency.draw_ms(leg, self.is_remote, &mut self.rng);
+        let mut leg = |leg| latency.draw_ms(leg, self.locality, &mut self.rng);
         let [write, ack, read, reply] = [leg(Leg::Write), leg(Leg::Ack), leg(Leg::Read), leg(Leg::Reply)];
         let [lead, acknowledged, replied] =
             [write - read, write + ack, read + reply].map(|ms| OrderedF32::new(ms as f32));
@@ -516,7 +517,8 @@ mod tests {
             let mut legs = Vec::new();
             for (i, rng) in rngs.iter_mut().enumerate() {
                 let order = [Leg::Write, Leg::Ack, Leg::Read, Leg::Reply];
-                legs.push(order.map(|leg| latency.draw_ms(leg, i > 0, rng)));
+                let locality = if i == 0 { Locality::Local } else { Locality::Remote };
+                legs.push(order.map(|leg| latency.draw_ms(leg, locality, rng)));
             }
             let mut acknowledged: Vec<f64> = legs.iter().map(|[write, ack, ..]| write + ack).collect();
             acknowledged.sort_by(f64::total_cmp);

@@ -9,6 +9,13 @@ use super::{Apply, Entry, Note, Replica, SingleLeader, Timer};
 use crate::sim::protocol::Outbox;
 use crate::units::tick::Tick;
 
+/// The replication lag of the entry that has become applicable.
+#[derive(Clone, Copy, PartialEq)]
+enum Lag {
+    Zero,
+    Elapsed,
+}
+
 impl SingleLeader {
     /// Appends an entry to the log, and applies it or starts its lag.
     pub(super) fn store(&self, replica: &mut Replica, entry: Entry, out: &mut Outbox<Self>) {
@@ -37,8 +44,7 @@ impl SingleLeader {
             return out.timer(delay, Timer::Apply(index, term));
         }
         replica.log.mark_applicable(index);
-        let was_delayed = false;
-        self.apply_ready(replica, was_delayed, out);
+        self.apply_ready(replica, Lag::Zero, out);
     }
 
     /// Handles the end of an entry's lag.
@@ -46,17 +52,16 @@ impl SingleLeader {
         // The entry may have been truncated in the meantime and its index reused.
         if replica.log.get(index).is_some_and(|entry| entry.term == term) {
             replica.log.mark_applicable(index);
-            let was_delayed = true;
-            self.apply_ready(replica, was_delayed, out);
+            self.apply_ready(replica, Lag::Elapsed, out);
         }
     }
 
     /// Applies every entry that is ready. The trace notes this only after a delay, or if the entry overtakes another.
-    fn apply_ready(&self, replica: &mut Replica, was_delayed: bool, out: &mut Outbox<Self>) {
+    fn apply_ready(&self, replica: &mut Replica, lag: Lag, out: &mut Outbox<Self>) {
         while let Some(index) = replica.log.applicable(self.apply == Apply::PerKey) {
             let is_early = !replica.log.is_all_applied(index - 1);
             replica.log.apply(index);
-            if (was_delayed || is_early)
+            if (lag == Lag::Elapsed || is_early)
                 && let Some(entry) = replica.log.get(index)
             {
                 out.note(Note::Applies { entry: entry.clone(), index, is_early });

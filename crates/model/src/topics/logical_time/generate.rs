@@ -3,17 +3,27 @@
 use super::{Diagram, Event, EventKind, LAST_TICK, Process};
 use crate::units::prng::{SimRng, between};
 
-/// Draws a legible diagram of three processes: with three broadcasts, or with four messages and three local events.
-pub fn random_diagram(rng: &mut SimRng, is_broadcast: bool) -> Diagram {
+/// The kind of messages in a random diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Messaging {
+    /// Four messages, and three local events.
+    PointToPoint,
+    /// Three broadcasts.
+    Broadcast,
+}
+
+/// Draws a legible diagram of three processes.
+pub fn random_diagram(rng: &mut SimRng, messaging: Messaging) -> Diagram {
     loop {
-        if let Some(diagram) = attempt(rng, is_broadcast).filter(is_legible) {
+        if let Some(diagram) = attempt(rng, messaging).filter(is_legible) {
             return diagram;
         }
     }
 }
 
 /// Draws one diagram, which may be illegible. Returns `None` if its events do not form a valid diagram.
-fn attempt(rng: &mut SimRng, is_broadcast: bool) -> Option<Diagram> {
+fn attempt(rng: &mut SimRng, messaging: Messaging) -> Option<Diagram> {
+    let is_broadcast = messaging == Messaging::Broadcast;
     let mut draw = |low: u8, high: u8| between(rng, low.into(), high.into()) as u8;
     let processes = ['A', 'B', 'C'].map(|name| {
         let has_exact_clock = is_broadcast || name == 'A';

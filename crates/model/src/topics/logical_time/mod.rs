@@ -20,7 +20,7 @@ mod timestamps;
 
 pub use broadcast::{Awaited, BroadcastRun, Delivery, DeliveryOrder, Inversion};
 pub use cut::{Crossings, Marker, Overtaking, Snapshot};
-pub use generate::random_diagram;
+pub use generate::{Messaging, random_diagram};
 pub use notation::{is_message_name, is_process_name};
 pub use timestamps::{Relation, Timestamp, lamport_order};
 

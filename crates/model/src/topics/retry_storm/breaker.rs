@@ -83,6 +83,13 @@ pub enum State {
     HalfOpen,
 }
 
+/// How a call that a breaker admitted has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CallResult {
+    Success,
+    Failure,
+}
+
 /// A circuit breaker's state machine.
 #[derive(Clone, Debug)]
 pub struct CircuitBreaker {
@@ -150,10 +157,11 @@ impl CircuitBreaker {
     }
 
     /// Records the result of a call that was admitted in the given generation.
-    pub fn record(&mut self, now: Tick, generation: u32, has_failed: bool) {
+    pub fn record(&mut self, now: Tick, generation: u32, result: CallResult) {
         if generation != self.generation {
             return;
         }
+        let has_failed = result == CallResult::Failure;
         match self.state {
             State::Closed => {
                 self.count(now, has_failed);

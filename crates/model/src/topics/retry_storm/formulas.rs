@@ -117,7 +117,7 @@ mod tests {
     use super::*;
     use crate::job;
     use crate::statistics::confidence::{Mean, wilson};
-    use crate::topics::retry_storm::breaker::{CircuitBreaker, State};
+    use crate::topics::retry_storm::breaker::{CallResult, CircuitBreaker, State};
     use crate::topics::retry_storm::contention::{BackoffStrategy, Effort, update};
     use crate::topics::retry_storm::{Breaker, EventKind, Recovery, ServiceJob};
 
@@ -269,7 +269,7 @@ mod tests {
             let mut breaker = CircuitBreaker::new(Breaker::Gobreaker);
             let opened = (1..).find(|nth| {
                 let fails = crate::units::prng::uniform_53(&mut rng).is_multiple_of(2);
-                breaker.record(Tick(*nth), 0, fails);
+                breaker.record(Tick(*nth), 0, if fails { CallResult::Failure } else { CallResult::Success });
                 breaker.state == State::Open
             });
             opened.expect("the breaker eventually opens") as f64

@@ -6,13 +6,13 @@ use std::collections::{BinaryHeap, VecDeque};
 
 use rand_xoshiro::rand_core::Rng;
 
-use super::breaker::{CircuitBreaker, State};
+use super::breaker::{CallResult, CircuitBreaker, State};
 use super::{
     BASE_BACKOFF, BUDGET_WINDOW, Event, EventKind, Incident, Outage, QueueDiscipline, Record, RetryBackoff, SLOT,
     ServiceOutcome, Settings, Slot,
 };
 use crate::job::Job;
-use crate::sim::latency::{Latency, Leg};
+use crate::sim::latency::{Latency, Leg, Locality};
 use crate::units::prng::{SimRng, stream};
 use crate::units::tick::Tick;
 
@@ -89,8 +89,7 @@ fn distribution(is_random: bool, mean: Tick) -> Latency {
 
 /// Draws a time from a [`distribution`]. Neither kind depends on the leg or on remoteness.
 fn sample((distribution, rng): &mut (Latency, SimRng)) -> Tick {
-    let is_remote = false;
-    distribution.draw(Leg::Read, is_remote, rng)
+    distribution.draw(Leg::Read, Locality::Local, rng)
 }
 
 impl ServiceJob {
@@ -274,8 +273,7 @@ impl ServiceJob {
     /// Handles a failed attempt: the client retries or gives up.
     fn fail(&mut self, Attempt { sent, client, nth, generation, .. }: Attempt) {
         let now = self.now;
-        let has_failed = true;
-        self.with_breaker(|breaker| breaker.record(now, generation, has_failed));
+        self.with_breaker(|breaker| breaker.record(now, generation, CallResult::Failure));
 
         let has_budget = self.settings.budget_percent.is_some();
         let is_budget_spent = has_budget && self.budget < RETRY_COST;
@@ -337,8 +335,7 @@ impl ServiceJob {
         let Attempt { client, generation, .. } = *answered;
         self.record.answer(client, now);
         self.slot().n_answered += 1;
-        let has_failed = false;
-        self.with_breaker(|breaker| breaker.record(now, generation, has_failed));
+        self.with_breaker(|breaker| breaker.record(now, generation, CallResult::Success));
     }
 
     fn has_idle(&self) -> bool {

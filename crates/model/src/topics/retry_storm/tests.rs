@@ -1,7 +1,7 @@
 //! Invariant tests of the retry storm simulation, and tests of the circuit breakers' published behaviour. Comparisons
 //! with formulae are in `maths::storm`.
 
-use super::breaker::{CircuitBreaker, Defaults, State, Window};
+use super::breaker::{CallResult, CircuitBreaker, Defaults, State, Window};
 use super::*;
 use crate::job::{self, Job};
 use crate::units::prng::stream;
@@ -184,7 +184,7 @@ fn opens_after(breaker: Breaker, gap: Tick, n_calls: u64, mut fails: impl FnMut(
     let mut circuit = CircuitBreaker::new(breaker);
     (1..=n_calls).map(|nth| Tick(gap.0 * nth)).find(|now| {
         let generation = circuit.allows(*now).expect("the breaker is closed");
-        circuit.record(*now, generation, fails());
+        circuit.record(*now, generation, if fails() { CallResult::Failure } else { CallResult::Success });
         circuit.state == State::Open
     })
 }
@@ -218,18 +218,18 @@ fn one_broken_shard_in_ten_opens_polly_and_no_other() {
 fn an_open_breaker_waits_then_lets_its_trial_calls_decide() {
     for (breaker, (open_s, n_trials)) in BREAKERS.into_iter().zip([(60, 10), (5, 1), (5, 1), (60, 1)]) {
         let open_for = Tick(open_s * Tick::SECOND.0);
-        for (has_failed, then) in [(true, State::Open), (false, State::Closed)] {
+        for (result, then) in [(CallResult::Failure, State::Open), (CallResult::Success, State::Closed)] {
             let mut circuit = CircuitBreaker::new(breaker);
             let mut now = Tick::ZERO;
             while let Some(generation) = circuit.allows(now) {
-                circuit.record(now, generation, true);
+                circuit.record(now, generation, CallResult::Failure);
                 now = now + Tick(10_000);
             }
             assert_eq!(circuit.allows(now + open_for - Tick(20_000)), None, "{breaker:?}");
             now = now + open_for;
             let generations: Vec<u32> = (0..n_trials).map(|_| circuit.allows(now).expect("a trial call")).collect();
             assert_eq!((circuit.state, circuit.allows(now)), (State::HalfOpen, None), "{breaker:?}");
-            generations.into_iter().for_each(|generation| circuit.record(now, generation, has_failed));
+            generations.into_iter().for_each(|generation| circuit.record(now, generation, result));
             assert_eq!(circuit.state, then, "{breaker:?}");
         }
     }

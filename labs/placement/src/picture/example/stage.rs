@@ -58,7 +58,7 @@ pub fn use_example(session: &Session<PlacementConfig>, is_narrow: bool) -> (Html
     let picked = use_state_eq(|| None);
 
     let is_asking = session.mode().is_asking();
-    let scene = ExampleScene::new(&session.config.example, is_narrow, is_asking);
+    let scene = ExampleScene { is_asking, ..ExampleScene::new(&session.config.example, is_narrow) };
     let can_change = |keys: &[&str]| !is_asking && !keys.iter().any(|key| session.access.locks(key));
     let interaction = Interaction {
         current_key: can_change(&["requests", "scan", "hotkey"]).then_some(*current_key),

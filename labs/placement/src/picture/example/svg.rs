@@ -37,8 +37,7 @@ pub struct Interaction {
 
 /// Renders the example without interaction.
 pub fn render_static(config: &ExampleConfig, is_narrow: bool) -> Html {
-    let is_asking = false;
-    render(&ExampleScene::new(config, is_narrow, is_asking), &Interaction::default())
+    render(&ExampleScene::new(config, is_narrow), &Interaction::default())
 }
 
 pub(super) fn render(scene: &ExampleScene, interaction: &Interaction) -> Html {

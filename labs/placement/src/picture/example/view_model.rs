@@ -129,8 +129,8 @@ pub struct ExampleScene {
 }
 
 impl ExampleScene {
-    pub fn new(config: &ExampleConfig, is_narrow: bool, is_asking: bool) -> ExampleScene {
-        ExampleScene { config: *config, outcome: config.run(), geometry: Geometry::new(is_narrow), is_asking }
+    pub fn new(config: &ExampleConfig, is_narrow: bool) -> ExampleScene {
+        ExampleScene { config: *config, outcome: config.run(), geometry: Geometry::new(is_narrow), is_asking: false }
     }
 
     pub fn highlight(&self, key: usize) -> Highlight {
@@ -230,7 +230,7 @@ mod tests {
     use crate::settings::PlacementConfig;
 
     fn scene_of(query: &str, is_narrow: bool, is_asking: bool) -> ExampleScene {
-        ExampleScene::new(&scene::parse::<PlacementConfig>(query).example, is_narrow, is_asking)
+        ExampleScene { is_asking, ..ExampleScene::new(&scene::parse::<PlacementConfig>(query).example, is_narrow) }
     }
 
     #[test]

@@ -12,7 +12,7 @@ use faultline_platform::browser;
 use faultline_study::decks::{CardDraft, DecksHandle, UserDeck};
 use faultline_ui::widgets::{button, hint, message, placeholder};
 use gloo::events::EventListener;
-use pending::{EditStatus, EditorContext};
+use pending::{EditStatus, EditorContext, Flush};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -54,8 +54,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
     let on_blur = {
         let context = context.clone();
         Callback::from(move |_: FocusEvent| {
-            let is_closing = false;
-            context.flush(is_closing);
+            context.flush(Flush::ExistingCards);
         })
     };
 
@@ -92,8 +91,7 @@ fn status_bar(context: &EditorContext, status: &EditStatus, on_close: &Callback<
         let context = context.clone();
         let on_close = on_close.clone();
         Callback::from(move |_: MouseEvent| {
-            let is_closing = true;
-            if context.flush(is_closing) {
+            if context.flush(Flush::All) {
                 on_close.emit(());
             }
         })
@@ -116,8 +114,7 @@ fn use_save_on_leave(context: &EditorContext) {
     use_effect_with((), move |()| {
         let flush = move || {
             let context = latest.borrow().clone();
-            let is_closing = true;
-            context.flush(is_closing);
+            context.flush(Flush::All);
             context.decks.refresh();
         };
         let window = web_sys::window().expect("effects run in a browser");

@@ -40,6 +40,13 @@ pub struct EditStatus {
     pub undo: Option<Edit>,
 }
 
+/// Which pending edits are saved. A new card waits until the editor closes.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Flush {
+    ExistingCards,
+    All,
+}
+
 /// State shared by the editor's callbacks.
 #[derive(Clone)]
 pub struct EditorContext {
@@ -77,11 +84,11 @@ impl EditorContext {
         self.pending.borrow_mut().retain(|pending| !pending.is_for(card));
     }
 
-    /// Saves pending edits and returns whether none remain. A new card is saved only if `is_closing`.
-    pub fn flush(&self, is_closing: bool) -> bool {
+    /// Saves pending edits and returns whether none remain.
+    pub fn flush(&self, scope: Flush) -> bool {
         // Saving re-renders synchronously and reads `pending`, so no borrow may be held meanwhile.
         let all = self.pending.borrow().clone();
-        for pending in all.iter().filter(|pending| is_closing || pending.card.is_some()) {
+        for pending in all.iter().filter(|pending| scope == Flush::All || pending.card.is_some()) {
             self.save(pending);
         }
         self.pending.borrow().is_empty()

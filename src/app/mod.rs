@@ -64,7 +64,7 @@ pub fn App(props: &AppProps) -> Html {
             <a class="skip" href="#main" onclick={Callback::from(skip_to_main)}>{ "Skip to the content" }</a>
             <>{ follow_up }</>
             { header }
-            <main id="main" tabindex="-1"><Page route={site.location.route.clone()} /></main>
+            <main id="main" tabindex="-1"><RoutedPage route={site.location.route.clone()} /></main>
             { footer() }
             <>{ for dialog }</>
         </ContextProvider<Site>>
@@ -312,13 +312,13 @@ fn footer() -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct PageProps {
+struct RoutedPageProps {
     route: Route,
 }
 
 /// The page for a route, or a loading placeholder. It is keyed by path, so it remounts when the route changes.
 #[component]
-fn Page(props: &PageProps) -> Html {
+fn RoutedPage(props: &RoutedPageProps) -> Html {
     let route = &props.route;
     let site = use_site();
     let loading = use_route_deps(route);

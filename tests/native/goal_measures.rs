@@ -2,7 +2,7 @@
 
 use faultline::labs::{self, DESCRIPTORS};
 use faultline_lab_kit::goals::{Example, GoalError, Vocabulary};
-use faultline_lab_tests::page::Page;
+use faultline_lab_tests::page::RenderedPage;
 use faultline_platform::content::{self, Exercise};
 use faultline_platform::{embed, query};
 
@@ -21,14 +21,14 @@ fn is_bad_value(vocabulary: &Vocabulary, name: &str, value: &str) -> bool {
     matches!(vocabulary.check(name, value), Err(GoalError::BadValue { .. }))
 }
 
-fn embedded_page(lab: &'static str, scene: &str, goal: &str) -> Page {
+fn embedded_page(lab: &'static str, scene: &str, goal: &str) -> RenderedPage {
     embed::init(&query::write(&[("embed", "1".to_owned()), ("goal", goal.to_owned())]));
-    let page = Page::of_view(lab, labs::page(lab).expect(lab), scene);
+    let page = RenderedPage::of_view(lab, labs::page(lab).expect(lab), scene);
     embed::init("");
     page
 }
 
-fn warnings(page: &Page) -> String {
+fn warnings(page: &RenderedPage) -> String {
     page.spoken_text("notice")
 }
 

@@ -3,6 +3,7 @@
 //! Its modules are, from the lowest to the highest:
 //!
 //! - [`settings`], [`goals`]: a lab's tables of settings and of goal measures, without HTML
+//! - [`scenario`]: the seed, the steps and the timed changes in a simulator lab's settings
 //! - [`page_state`]: what the page shows and allows, its reducer, and the views' handle to it
 //! - [`editing`], [`controls`], [`problem_link`], [`next_link`]: presses in the picture, form controls, and onward links
 //! - [`layout`], [`rest`]: the page's state apart from its scene, and the code that it loads later
@@ -11,12 +12,11 @@
 //! - [`why`]: the pause at an anomaly, its causes, and the changes that would have prevented it
 //! - [`problem`], [`solve`]: exam problems and their working, and what the solvers of exercises share
 //! - [`clip`], [`descriptor`], [`hideable`], [`entry`]: a lab's interfaces to cards and to the app
-//! - [`sim`]: finite scenarios, for the labs that run the simulator
+//! - [`cluster`]: the runs and the page of the labs that run the simulator
 //! - [`real_system`]: recordings of real databases, and the settings that imitate them
-//! - [`live`], [`cluster_page`]: live runs, and the page that shows both kinds
 
 pub mod clip;
-pub mod cluster_page;
+pub mod cluster;
 pub mod controls;
 pub mod descriptor;
 pub mod editing;
@@ -26,7 +26,6 @@ pub mod goals;
 pub mod guide;
 pub mod hideable;
 pub mod layout;
-pub mod live;
 pub mod next_link;
 pub mod page_state;
 pub mod problem;
@@ -34,8 +33,8 @@ pub mod problem_link;
 pub mod real_system;
 pub mod rest;
 pub mod run_pages;
+pub mod scenario;
 pub mod sections;
 pub mod settings;
-pub mod sim;
 pub mod solve;
 pub mod why;

@@ -2,8 +2,8 @@
 
 use std::fmt::Debug;
 
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::counterexample::{Scope, Search, SearchSpec, length};
 use faultline_model::job;

@@ -7,7 +7,7 @@ use faultline_platform::content;
 use faultline_platform::query::encode_query;
 use faultline_ui::viewport::Viewport;
 
-use crate::page::{Page, draw, open};
+use crate::page::{RenderedPage, draw, open};
 
 /// Markup, and notation that cannot be followed by ear.
 const NOTATION: [&str; 8] = ["](", "**", "`", " | ", "% >", "→", "{", "}"];
@@ -16,7 +16,7 @@ const NOTATION: [&str; 8] = ["](", "**", "`", " | ", "% >", "→", "{", "}"];
 pub fn check<C: LabSpec>() {
     let exercises = content::exercises(C::LAB);
     let described = |query: String| {
-        let text = Page::new(&open::<C>(&query)).description();
+        let text = RenderedPage::new(&open::<C>(&query)).description();
         assert!(text.split(' ').count() >= 5, "{query} has no description: “{text}”");
         assert!(NOTATION.iter().all(|sign| !text.contains(sign)), "{query} has notation: {text}");
         text
@@ -31,8 +31,8 @@ pub fn check<C: LabSpec>() {
 }
 
 /// Opens a query that is not encoded.
-pub fn page<C: LabSpec>(query: &str) -> Page {
-    Page::new(&open::<C>(&encode_query(query)))
+pub fn page<C: LabSpec>(query: &str) -> RenderedPage {
+    RenderedPage::new(&open::<C>(&encode_query(query)))
 }
 
 /// Returns the name of a lab's picture as a lesson shows it.

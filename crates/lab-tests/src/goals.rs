@@ -1,19 +1,20 @@
 //! Every goal starts unmet, and its solution reaches it through the reducer, using only the controls on screen. So does
 //! "Show me".
 
+use faultline_lab_kit::cluster::ClusterLab;
+use faultline_lab_kit::cluster::live::counters::GoalContext;
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::goals::Attempt;
-use faultline_lab_kit::live::counters::GoalContext;
-use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Move, PageState, scene};
-use faultline_lab_kit::sim::live_params::phases;
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer, Exercise, Requirement};
 use faultline_platform::{embed, query};
 use faultline_viz::cluster::actions::UserActionKind;
 
 use crate::live::{LiveControls, presses_for};
-use crate::page::{Page, offered_values, open, press, set};
+use crate::page::{RenderedPage, offered_values, open, press, set};
 
 pub fn check<C: LabSpec>(live: Option<LiveControls<C>>) {
     let exercises = content::exercises(C::LAB);
@@ -73,27 +74,27 @@ fn require(holds: bool, problem: impl FnOnce() -> String) -> Result<(), String> 
 }
 
 /// Renders the page, and returns whether it shows the goal as reached.
-fn judged<C: LabSpec>(state: &PageState<C>) -> (Page, bool) {
+fn judged<C: LabSpec>(state: &PageState<C>) -> (RenderedPage, bool) {
     // This completes the sampling that a browser does in the background.
     if C::LAB == "quorum" {
         state.scene().summary();
     }
     if state.mode().is_challenges() {
-        let page = Page::new(state);
+        let page = RenderedPage::new(state);
         let is_reached = page.has_class("takeaway");
         return (page, is_reached);
     }
     // A story learns of its goal in an effect, which only a browser runs. An embed's goal has the same judge.
     let options = state.mode().goal().into_iter().flat_map(Exercise::requirements).map(Requirement::to_option);
     embed::init(&query::write(&[("embed", "1".to_owned()), ("goal", options.collect::<Vec<_>>().join(","))]));
-    let page = Page::new(state);
+    let page = RenderedPage::new(state);
     embed::init("");
     let is_reached = page.has_class("won");
     (page, is_reached)
 }
 
 /// Checks that the lab knows every condition, and that the page starts with just those that the student must change.
-fn check_checks(goal: &Exercise, page: &Page) -> Result<(), String> {
+fn check_checks(goal: &Exercise, page: &RenderedPage) -> Result<(), String> {
     let checks = page.checks();
     require(checks.len() == goal.requirements().len(), || "has a condition that the lab does not know".to_owned())?;
     let met: Vec<&str> = checks.iter().filter(|(_, is_met, _)| *is_met).map(|(name, ..)| *name).collect();
@@ -104,7 +105,7 @@ fn check_checks(goal: &Exercise, page: &Page) -> Result<(), String> {
 }
 
 /// Changes each setting in which the solution differs.
-fn solve<C: LabSpec>(start: &PageState<C>, solution: &C, mut page: Page) -> Result<PageState<C>, String> {
+fn solve<C: LabSpec>(start: &PageState<C>, solution: &C, mut page: RenderedPage) -> Result<PageState<C>, String> {
     let mut state = start.clone();
     for row in C::SETTINGS.iter().filter(|row| row.key != "at") {
         let wanted = row.value.write(solution);
@@ -113,7 +114,7 @@ fn solve<C: LabSpec>(start: &PageState<C>, solution: &C, mut page: Page) -> Resu
         }
         // One setting may reveal the control of another.
         if !page.has_control(row.key) {
-            page = Page::new(&state);
+            page = RenderedPage::new(&state);
         }
         require(page.has_control(row.key), || format!("needs `{}` in `controls`", row.key))?;
         let next = |text: &String| set(&state, row.key, text);
@@ -128,7 +129,7 @@ fn solve<C: LabSpec>(start: &PageState<C>, solution: &C, mut page: Page) -> Resu
 fn solve_live<C: LabSpec>(
     start: &PageState<C>,
     solution: &C,
-    page: &Page,
+    page: &RenderedPage,
     live: &LiveControls<C>,
 ) -> Result<PageState<C>, String> {
     let (mut state, given) = (start.clone(), (live.actions)(start.scene()));
@@ -156,7 +157,7 @@ fn solve_live<C: LabSpec>(
 /// Checks that these changes break a condition that must stay true.
 pub fn check_unreached<C: LabSpec>(id: &str, changes: &[(&str, &str)]) {
     let start = open::<C>(&format!("challenge={id}"));
-    let page = Page::new(&changes.iter().fold(start, |state, (key, value)| set(&state, key, value)));
+    let page = RenderedPage::new(&changes.iter().fold(start, |state, (key, value)| set(&state, key, value)));
     assert!(page.shows(&["checks"], "Must stay true") && !page.has_class("takeaway"), "{id}: {changes:?}");
 }
 
@@ -168,7 +169,7 @@ pub fn check_fixed<C: LabSpec>(id: &str, key: &str, value: &str) {
 }
 
 /// Plays a goal's scene with further moves, up to `now_ms`.
-pub fn attempt<C: LiveLab>(goal: &str, moves: &str, now_ms: u64) -> Attempt {
+pub fn attempt<C: ClusterLab>(goal: &str, moves: &str, now_ms: u64) -> Attempt {
     let goal = content::exercises(C::LAB).goals().find(|it| it.id == goal).unwrap();
     let Answer::Count { of, .. } = &goal.answer else { panic!("not a live goal") };
     let config: C = scene::parse(&goal.scene.query.replace("do=", moves));

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::cluster::ClusterLab;
 use faultline_lab_kit::descriptor::LabSpec;
-use faultline_lab_kit::live::{LiveLab, user_actions};
 use faultline_lab_kit::page_state::{Move, PageState, scene};
-use faultline_lab_kit::sim::live_params::phases;
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::units::prng;
 use faultline_model::units::tick::Tick;
@@ -19,7 +20,7 @@ use rand::seq::IndexedRandom;
 use rand::{Rng, RngExt};
 
 use crate::live::Probe;
-use crate::page::{Page, offered_values, open, press};
+use crate::page::{RenderedPage, offered_values, open, press};
 
 const N_SEEDS: u64 = 5;
 const N_PRESSES: usize = 6;
@@ -27,12 +28,12 @@ const N_INSTANTS: usize = 300;
 /// One second on screen, for a time scale of 1.
 const SECOND: u64 = 10_000;
 
-pub fn check<C: LabSpec + LiveLab>() {
+pub fn check<C: LabSpec + ClusterLab>() {
     check_from::<C>("mode=play");
 }
 
 /// Checks the live run at `query`, or the lab's default one if that is a finite scenario.
-pub fn check_from<C: LabSpec + LiveLab>(query: &str) {
+pub fn check_from<C: LabSpec + ClusterLab>(query: &str) {
     for seed in 0..N_SEEDS {
         let rng = &mut prng::stream(seed, "instants", C::LAB);
         let (state, until) = press_randomly::<C>(query, rng);
@@ -60,7 +61,7 @@ pub fn check_from<C: LabSpec + LiveLab>(query: &str) {
 }
 
 /// Presses faults, repairs and settings in Play, and returns the state with a time some way after the last press.
-fn press_randomly<C: LabSpec + LiveLab>(query: &str, rng: &mut impl Rng) -> (PageState<C>, Tick) {
+fn press_randomly<C: LabSpec + ClusterLab>(query: &str, rng: &mut impl Rng) -> (PageState<C>, Tick) {
     let (live, mut state) = (Probe::<C>::LIVE.expect("a live lab"), open::<C>(query));
     if scene::live_until(state.scene()).is_none() {
         state = open("live=on");
@@ -160,7 +161,7 @@ fn value_read(operation: &Operation) -> i64 {
 }
 
 /// A caption that explains a result needs a bubble with that result, and never explains one that is still to come.
-fn check_caption<C: LabSpec + LiveLab>(instant: &Instant, explains_every_result: bool, context: &str) {
+fn check_caption<C: LabSpec + ClusterLab>(instant: &Instant, explains_every_result: bool, context: &str) {
     let options = CaptionOptions {
         hint: "hint",
         describe_change: C::describe_change,
@@ -218,11 +219,11 @@ fn check_counters(summarise: Summarise, instant: &Instant, history: &[Operation]
 
 /// Returns the bubbles at the end of a story step, counted from 1.
 pub fn bubbles_of_step<C: LabSpec>(step: usize) -> Vec<String> {
-    Page::new(&open::<C>(&format!("step={step}"))).texts_of_each("bubble")
+    RenderedPage::new(&open::<C>(&format!("step={step}"))).texts_of_each("bubble")
 }
 
-pub fn prediction<C: LabSpec>(id: &str) -> (Page, Page) {
+pub fn prediction<C: LabSpec>(id: &str) -> (RenderedPage, RenderedPage) {
     let question = content::exercises(C::LAB).predictions().find(|question| question.id == id).expect(id);
     let asked = press(&open::<C>(""), Move::OpenChallenge(question));
-    (Page::new(&asked), Page::new(&press(&asked, Move::Answer(question.correct()))))
+    (RenderedPage::new(&asked), RenderedPage::new(&press(&asked, Move::Answer(question.correct()))))
 }

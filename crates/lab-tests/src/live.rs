@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use std::marker::PhantomData;
 
-use faultline_lab_kit::live::{LiveLab, user_actions};
+use faultline_lab_kit::cluster::ClusterLab;
 use faultline_lab_kit::page_state::{Action, PageState};
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::{config_at, phases};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::{config_at, phases};
 use faultline_model::sim::scenario::{Action as Fault, Links};
 use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
@@ -42,12 +43,12 @@ pub trait NotLive<C> {
 
 impl<C> NotLive<C> for Probe<C> {}
 
-impl<C: LiveLab> Probe<C> {
+impl<C: ClusterLab> Probe<C> {
     pub const LIVE: Option<LiveControls<C>> =
         Some(LiveControls { timed_keys: C::TIMED_KEYS, actions: user_actions, pressable, act, wait, traces });
 }
 
-fn pressable<C: LiveLab>(scene: &C, at: Tick) -> Vec<Fault> {
+fn pressable<C: ClusterLab>(scene: &C, at: Tick) -> Vec<Fault> {
     let (model, actions, current) = (C::simulate(&phases(scene), at), user_actions(scene), config_at(scene, at));
     let layout = current.layout(&model, 0, at, false);
     let snapshot = ClusterSnapshot::at(&model.panels[0], &layout, &actions, at, NEVER);
@@ -67,16 +68,16 @@ pub fn act_at<C: Config>(state: &PageState<C>, at: Place, kind: UserActionKind) 
     })
 }
 
-fn act<C: LiveLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
+fn act<C: ClusterLab>(state: &PageState<C>, at: Tick, kind: UserActionKind) -> PageState<C> {
     act_at(state, Place::latest(at), kind)
 }
 
-fn wait<C: LiveLab>(state: &PageState<C>) -> PageState<C> {
+fn wait<C: ClusterLab>(state: &PageState<C>) -> PageState<C> {
     let until = Tick(2_000_000 * state.scene().strings().time_scale);
     state.reduce(Action::UpdateView(Box::new(move |scene| scene.scenario_mut().live.until = Some(until))))
 }
 
-fn traces<C: LiveLab>(scene: &C) -> Vec<Rc<dyn Recording>> {
+fn traces<C: ClusterLab>(scene: &C) -> Vec<Rc<dyn Recording>> {
     C::simulate(&phases(scene), scene.scenario().live.until.unwrap_or_default()).traces
 }
 

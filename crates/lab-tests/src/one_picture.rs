@@ -11,7 +11,7 @@ use faultline_strict_html::Element;
 use faultline_ui::viewport::Viewport;
 
 use crate::content::{claims, presets};
-use crate::page::{Page, draw, open, press};
+use crate::page::{RenderedPage, draw, open, press};
 
 /// `picture` lists the classes that only the lab's own picture has, separated by spaces.
 pub fn check_one_picture<C: LabSpec>(picture: &str) {
@@ -27,7 +27,7 @@ fn page_problems<C: LabSpec>(picture: &str) -> Vec<String> {
     let mut problems = Vec::new();
     for (exercise, opening) in steps.chain(challenges) {
         let opened = press(&start, opening);
-        let pages = [Page::new(&opened), Page::new(&press(&opened, Move::Answer(exercise.correct())))];
+        let pages = [RenderedPage::new(&opened), RenderedPage::new(&press(&opened, Move::Answer(exercise.correct())))];
         let mut found = Vec::new();
         for page in &pages {
             found.extend(
@@ -96,6 +96,6 @@ fn raw_id(text: &str) -> Option<String> {
 /// Checks that the picture of an unencoded query has a text.
 #[track_caller]
 pub fn check_drawn<C: LabSpec>(query: &str, evidence: &str) {
-    let picture = Page::at::<C>(&encode_query(query)).visible_text("canvas");
+    let picture = RenderedPage::at::<C>(&encode_query(query)).visible_text("canvas");
     assert!(picture.contains(evidence), "{query} does not draw “{evidence}”: {picture}");
 }

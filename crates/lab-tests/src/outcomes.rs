@@ -4,10 +4,10 @@ use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{Move, PageState, scene};
 use faultline_platform::content::{self, strip_terms};
 
-use crate::page::{Page, open, press};
+use crate::page::{RenderedPage, open, press};
 
 pub fn guide<C: LabSpec>(state: &PageState<C>) -> String {
-    Page::new(state).text_of(&["guide"])
+    RenderedPage::new(state).text_of(&["guide"])
 }
 
 /// Returns the words of a text, without terms, punctuation or special spaces.
@@ -29,10 +29,10 @@ pub fn check<C: LabSpec>() {
     for (index, step) in asking().filter(|(_, step)| !step.is_goal()) {
         let asked = press(&open::<C>(""), Move::OpenStep(index));
         assert!(says(&asked, &step.ask) && asked.next_step().is_none(), "step {}", index + 1);
-        assert_eq!(Page::new(&asked).attribute("data-asking").is_some(), !step.is_task());
+        assert_eq!(RenderedPage::new(&asked).attribute("data-asking").is_some(), !step.is_task());
         for (nth, outcome) in step.outcomes.iter().enumerate() {
             let (answered, context) = (press(&asked, Move::Answer(Some(nth))), format!("step {}, {nth}", index + 1));
-            let (page, text) = (Page::new(&answered), &outcome.shown.takeaway);
+            let (page, text) = (RenderedPage::new(&answered), &outcome.shown.takeaway);
             assert!(says(&answered, text) && !says(&asked, text), "{context}: {}", guide(&answered));
             assert!(scene::is_same(answered.scene(), &scene::parse(&outcome.shown.scene.query)), "{context}");
             assert!(open::<C>(&answered.to_query()).screen() == answered.screen(), "{context}");
@@ -46,6 +46,6 @@ pub fn check<C: LabSpec>() {
         }
         // "Show me" earns no praise.
         let shown = press(&asked, Move::Answer(None));
-        assert!(!shown.mode().awaits_answer() && !Page::new(&shown).has_class("verdict"), "step {}", index + 1);
+        assert!(!shown.mode().awaits_answer() && !RenderedPage::new(&shown).has_class("verdict"), "step {}", index + 1);
     }
 }

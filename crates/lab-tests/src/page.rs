@@ -38,19 +38,19 @@ pub fn offered_values(control: &Control) -> Option<Vec<String>> {
     })
 }
 
-pub struct Page(Vec<Element>);
+pub struct RenderedPage(Vec<Element>);
 
-impl Page {
-    pub fn new<C: LabSpec>(state: &PageState<C>) -> Page {
-        Page::at::<C>(&state.to_query())
+impl RenderedPage {
+    pub fn new<C: LabSpec>(state: &PageState<C>) -> RenderedPage {
+        RenderedPage::at::<C>(&state.to_query())
     }
 
-    pub fn at<C: LabSpec>(query: &str) -> Page {
-        Page::of_view(C::LAB, C::page, query)
+    pub fn at<C: LabSpec>(query: &str) -> RenderedPage {
+        RenderedPage::of_view(C::LAB, C::page, query)
     }
 
     /// Renders a lab's view with the contexts that the app gives it.
-    pub fn of_view(lab: &'static str, view: fn() -> Html, query: &str) -> Page {
+    pub fn of_view(lab: &'static str, view: fn() -> Html, query: &str) -> RenderedPage {
         let site = Site {
             root: BaseUrl::Relative("../../"),
             location: Location { route: Route::lab(lab), query: query.to_owned() },
@@ -69,7 +69,7 @@ impl Page {
             links: Html::default(),
         };
 
-        Page(draw(move || {
+        RenderedPage(draw(move || {
             html! {
                 <ContextProvider<Site> context={site.clone()}>
                     <div class="page lab">

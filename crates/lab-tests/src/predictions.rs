@@ -6,7 +6,7 @@ use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, scene};
 use faultline_platform::content::{self, Exercise};
 
 use crate::content::presets;
-use crate::page::{Page, open, press};
+use crate::page::{RenderedPage, open, press};
 
 const STAGE: &[&str] = &["stage"];
 
@@ -29,16 +29,16 @@ pub fn check<C: LabSpec>() {
     for (index, question) in exercises.story.iter().enumerate().filter(|(_, step)| is_answered_by_next(step)) {
         let asked = press(&previous, Move::OpenStep(index));
         let answered = press(&asked, Move::Answer(Some(0)));
-        assert!(Page::new(&answered).has_class("verdict"), "step {} does not mark the answer", index + 2);
+        assert!(RenderedPage::new(&answered).has_class("verdict"), "step {} does not mark the answer", index + 2);
         problems.extend(problem(question, &asked, &answered).map(|problem| format!("step {} {problem}", index + 1)));
         // Whoever builds the same scene in Play sees its outcome.
         let scene = asked.scene().clone();
         let built = play.reduce(Action::Edit { is_gesture: false, change: Box::new(move |config| *config = scene) });
-        let page = Page::new(&built);
+        let page = RenderedPage::new(&built);
         assert!(*built.mode() == Mode::Play && page.attribute("data-asking").is_none() && !page.has_class("withheld"));
     }
     for (index, _) in exercises.story.iter().enumerate().filter(|(_, step)| step.is_task()) {
-        let task = Page::new(&press(&previous, Move::OpenStep(index)));
+        let task = RenderedPage::new(&press(&previous, Move::OpenStep(index)));
         assert!(task.has_class("withheld"), "the theory solves the task of step {}", index + 1);
     }
     assert!(problems.is_empty(), "{}:\n{}", C::LAB, problems.join("\n"));
@@ -51,7 +51,7 @@ fn is_answered_by_next(step: &Exercise) -> bool {
 
 fn problem<C: LabSpec>(question: &Exercise, asked: &PageState<C>, answered: &PageState<C>) -> Option<String> {
     let is_own = |state: &PageState<C>| scene::is_same(state.scene(), &scene::parse(&question.scene.query));
-    let (before, after) = (Page::new(asked), Page::new(answered));
+    let (before, after) = (RenderedPage::new(asked), RenderedPage::new(answered));
     let outcome = after.text_of(CAPTION);
     let problem = match () {
         () if !is_own(asked) || !is_own(&open(&asked.to_query())) => "is asked beside another scene",
@@ -70,7 +70,7 @@ fn problem<C: LabSpec>(question: &Exercise, asked: &PageState<C>, answered: &Pag
     Some(format!("{problem}: {outcome}"))
 }
 
-fn text_only_problem(before: &Page, after: &Page) -> Option<&'static str> {
+fn text_only_problem(before: &RenderedPage, after: &RenderedPage) -> Option<&'static str> {
     if before.is_shown("stage") || after.is_shown("stage") {
         return Some("is `text_only`, but has a picture");
     }
@@ -78,7 +78,7 @@ fn text_only_problem(before: &Page, after: &Page) -> Option<&'static str> {
 }
 
 /// Checks that a preset's `picture_shows` appears in the picture, and only after the answer.
-fn picture_problem(lab: &str, question: &Exercise, before: &Page, after: &Page) -> Option<String> {
+fn picture_problem(lab: &str, question: &Exercise, before: &RenderedPage, after: &RenderedPage) -> Option<String> {
     let (_, preset) = presets().find(|(own, preset)| *own == lab && *preset.id.get_ref() == question.id)?;
     let has_answer = |text: String| preset.picture_shows.iter().all(|part| text.contains(part));
     let problem = match preset.picture_shows.is_empty() {

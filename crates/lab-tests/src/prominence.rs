@@ -5,7 +5,7 @@ use faultline_lab_kit::page_state::{Action, Move};
 use faultline_lab_kit::settings::setting::{Control, Prominence, Setting};
 use faultline_platform::query;
 
-use crate::page::{Page, offered_values, open, press, set};
+use crate::page::{RenderedPage, offered_values, open, press, set};
 
 /// Of these texts, every field accepts one.
 const TYPED: [&str; 7] = ["7", "0.7", "7ms", "7s", "7h", "10m 7%", "700ms"];
@@ -13,7 +13,7 @@ const TYPED: [&str; 7] = ["7", "0.7", "7ms", "7s", "7h", "10m 7%", "700ms"];
 pub fn check<C: LabSpec>() {
     let play = open::<C>("mode=play");
     assert_eq!(open::<C>(&play.to_query()).revealed(), [""; 0], "after a reload");
-    let page = Page::new(&play);
+    let page = RenderedPage::new(&play);
     let rows = || C::SETTINGS.iter().filter(|row| row.prominence != Prominence::Shown && !row.label.is_empty());
     for row in rows() {
         let key = row.key;
@@ -24,7 +24,7 @@ pub fn check<C: LabSpec>() {
         let pair = query::write(&[(key, other_value(row, play.scene()))]);
         let rest = query::with_value(&play.scene().to_query(), key, None);
         let link = format!("{pair}&{rest}");
-        assert_eq!(Page::at::<C>(&link).controls_in_tabs(key), [true], "{link}");
+        assert_eq!(RenderedPage::at::<C>(&link).controls_in_tabs(key), [true], "{link}");
 
         let linked = play.reduce(Action::Open(link));
         let restored = set(&linked, key, &row.value.write(play.scene()));

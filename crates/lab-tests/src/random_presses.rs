@@ -11,7 +11,7 @@ use rand::seq::IndexedRandom;
 use rand::{Rng, RngExt};
 
 use crate::live::LiveControls;
-use crate::page::{Page, offered_values, open, press, set};
+use crate::page::{RenderedPage, offered_values, open, press, set};
 
 const N_SEEDS: u64 = 6;
 const N_PRESSES: usize = 150;
@@ -27,7 +27,7 @@ pub fn check<C: LabSpec>(live: Option<LiveControls<C>>) {
             state = next;
         }
         // Rendering runs the model, so only the last state of each sequence is drawn.
-        let page = Page::new(&state);
+        let page = RenderedPage::new(&state);
         assert_eq!(page.attribute("data-asking").is_some(), state.mode().is_asking(), "{}", state.to_query());
     }
 }

@@ -1,15 +1,16 @@
 //! Checks that a live run's cached start equals that of the run which replaces it.
 
-use faultline_lab_kit::live::run_cache::*;
-use faultline_lab_kit::live::{LiveLab, user_actions};
+use faultline_lab_kit::cluster::ClusterLab;
+use faultline_lab_kit::cluster::live::run_cache::*;
 use faultline_lab_kit::page_state::scene;
-use faultline_lab_kit::sim::live_params::phases;
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer};
-use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, NEVER};
+use faultline_viz::cluster::view_model::{ClientResult, NEVER, RunViewModel};
 
 /// Serialises what is visible before a time: client results, delivered messages and stored values.
-fn visible_state(model: &LiveViewModel, before: Tick) -> String {
+fn visible_state(model: &RunViewModel, before: Tick) -> String {
     let results = model.results.iter().filter(|result| result.returned < before);
     let results = results
         .map(|ClientResult { row, invoked, returned, status, values, .. }| (row, invoked, returned, status, values));
@@ -32,7 +33,7 @@ fn visible_state(model: &LiveViewModel, before: Tick) -> String {
 
 /// Asserts that the optimistic run matches the real one up to the action, and that the recomputed run matches a
 /// replay of its URL.
-pub fn check_run_cache<C: LiveLab>() {
+pub fn check_run_cache<C: ClusterLab>() {
     let goals = content::exercises(C::LAB).goals().filter(|goal| matches!(goal.answer, Answer::Count { .. }));
     for goal in goals {
         let config: C = scene::parse(goal.solution.as_deref().expect("a goal has a solution"));

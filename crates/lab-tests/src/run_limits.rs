@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::PageState;
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::sim::scenario::{AT_MAX, Action, STEPS_MAX};
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
@@ -10,7 +10,7 @@ use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::playback::Place;
 
 use crate::live::act_at;
-use crate::page::{Page, open};
+use crate::page::{RenderedPage, open};
 
 pub const LATER: Tick = Tick::from_millis(200);
 
@@ -27,7 +27,7 @@ pub fn crash<C: LabSpec + SimConfig>(state: &PageState<C>, at: Tick) -> PageStat
 }
 
 pub fn assert_caption<C: LabSpec + SimConfig>(state: &PageState<C>, limit: &str) {
-    let caption = Page::new(state).text_of(&["stage-caption"]);
+    let caption = RenderedPage::new(state).text_of(&["stage-caption"]);
     assert!(caption.contains(limit), "{}: {caption}", C::LAB);
 }
 

@@ -10,7 +10,7 @@ mod styles;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use og_image::{Page, Painter};
+use og_image::{Painter, PreviewPage};
 
 fn main() -> std::process::ExitCode {
     match run(&env::args().skip(1).collect::<Vec<_>>()) {
@@ -68,11 +68,11 @@ fn read(path: &Path) -> Result<String, String> {
 }
 
 /// Parses a file written by the prerenderer.
-fn parse_page(text: &str) -> Option<Page<'_>> {
+fn parse_page(text: &str) -> Option<PreviewPage<'_>> {
     let mut parts = text.splitn(4, '\n');
     let title = parts.next()?;
     let description = parts.next()?;
     let class = parts.next()?;
     let svg = parts.next().unwrap_or_default();
-    Some(Page { title, description, lab_svg: (!svg.is_empty()).then_some((class, svg)) })
+    Some(PreviewPage { title, description, lab_svg: (!svg.is_empty()).then_some((class, svg)) })
 }

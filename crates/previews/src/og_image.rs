@@ -49,7 +49,7 @@ impl ImageLayout {
 
 /// The content of a preview image.
 #[derive(Debug, PartialEq)]
-pub struct Page<'a> {
+pub struct PreviewPage<'a> {
     pub title: &'a str,
     pub description: &'a str,
     /// The lab's CSS classes and SVG. `None` for a page without a lab.
@@ -81,14 +81,14 @@ impl<'a> Painter<'a> {
     ///
     /// # Errors
     /// Fails if the lab's SVG is invalid.
-    pub fn png(&self, page: &Page) -> Result<Vec<u8>, String> {
+    pub fn png(&self, page: &PreviewPage) -> Result<Vec<u8>, String> {
         let tree = Tree::from_str(&self.svg(page)?, &self.options).map_err(|error| error.to_string())?;
         let mut pixels = Pixmap::new(SIZE.0, SIZE.1).ok_or("the image size is zero")?;
         resvg::render(&tree, Transform::identity(), &mut pixels.as_mut());
         pixels.encode_png().map_err(|error| error.to_string())
     }
 
-    fn svg(&self, page: &Page) -> Result<String, String> {
+    fn svg(&self, page: &PreviewPage) -> Result<String, String> {
         let (width, height) = SIZE;
         let paper = self.styles.root("--paper");
         let (layout, artwork) = match page.lab_svg {
@@ -115,7 +115,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws the site name, the page title and the description.
-    fn text(&self, page: &Page, layout: &ImageLayout) -> String {
+    fn text(&self, page: &PreviewPage, layout: &ImageLayout) -> String {
         let ink = self.styles.root("--ink");
         let soft = self.styles.root("--soft");
         let [x, mut y, width] = layout.text;
@@ -206,7 +206,7 @@ mod tests {
     const CSS: &str = ":root { --paper: #fbfaf6; --sheet: #fff; --line: #ddd; --ink: #000; --soft: #555; \
                        --link: #00f; --bad: #f00 } .a rect { fill: teal }";
 
-    fn render_png(page: &Page) -> Vec<u8> {
+    fn render_png(page: &PreviewPage) -> Vec<u8> {
         let sheets = [CSS.to_owned()];
         Painter::new(&sheets).png(page).expect("a valid image")
     }
@@ -214,12 +214,12 @@ mod tests {
     #[test]
     fn images_are_reproducible_pngs_of_the_right_size() {
         let svg = "<svg viewBox=\"0 0 40 20\"><rect width=\"40\" height=\"20\"></rect></svg>";
-        let page = Page { title: "Quorums", description: "How many?", lab_svg: Some(("a", svg)) };
+        let page = PreviewPage { title: "Quorums", description: "How many?", lab_svg: Some(("a", svg)) };
         let png = render_png(&page);
         let number = |at: usize| u32::from_be_bytes(png[at..at + 4].try_into().expect("four bytes"));
         assert_eq!((&png[1..4], number(16), number(20)), (&b"PNG"[..], SIZE.0, SIZE.1));
         assert!(png == render_png(&page), "reproducible");
-        assert!(png != render_png(&Page { lab_svg: None, ..page }), "the lab's SVG is drawn");
+        assert!(png != render_png(&PreviewPage { lab_svg: None, ..page }), "the lab's SVG is drawn");
     }
 
     #[test]
@@ -245,7 +245,7 @@ mod tests {
     fn an_invalid_svg_is_an_error() {
         let sheets = [CSS.to_owned()];
         for svg in ["<svg", "<svg></svg>"] {
-            let page = Page { title: "", description: "", lab_svg: Some(("a", svg)) };
+            let page = PreviewPage { title: "", description: "", lab_svg: Some(("a", svg)) };
             assert!(Painter::new(&sheets).png(&page).is_err(), "{svg}");
         }
     }

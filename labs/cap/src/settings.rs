@@ -2,14 +2,14 @@
 
 use std::ops::Range;
 
-use faultline_lab_kit::live::with_standing_faults;
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::standing_faults::with_standing_faults;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig, before_healing};
 use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, Lens, Setting, SettingValue,
     TextSetting, row, state_row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig, before_healing};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::caspaxos::CasPaxos;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};

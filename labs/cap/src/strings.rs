@@ -1,6 +1,6 @@
 //! The words that several files of the CAP lab share, and its text report.
 
-use faultline_lab_kit::sim::strings::{self, answered, duration, median, slowest};
+use faultline_lab_kit::cluster::tabs::strings::{self, answered, duration, median, slowest};
 use faultline_model::analysis::checks::{Finding, Property};
 use faultline_platform::format::pluralise;
 
@@ -193,8 +193,8 @@ pub fn cap_evidence(run: &SideRun) -> [String; 3] {
 #[cfg(test)]
 mod tests {
     use expect_test::{Expect, expect};
+    use faultline_lab_kit::cluster::tabs::strings::{client_result, request};
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::strings::{client_result, request};
     use faultline_model::sim::history::Operation;
 
     use super::*;

@@ -20,12 +20,12 @@ mod tabs;
 mod tests;
 mod view;
 
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_lab_kit::descriptor::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use faultline_lab_kit::goals::Vocabulary;
 use faultline_lab_kit::hideable;
 use faultline_lab_kit::lab_entry;
 use faultline_lab_kit::settings::setting::EmbedOption;
-use faultline_lab_kit::sim::strings as labels;
 use faultline_platform::content::{self, Lab};
 use run::FamiliesRun;
 use settings::FamiliesConfig;

@@ -1,8 +1,8 @@
 //! The words that several files of the replication strategies lab share, and its text report.
 
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::tabs::strings::{self, converged, duration, median, slowest};
 use faultline_lab_kit::layout::Outcomes;
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::strings::{self, converged, duration, median, slowest};
 use faultline_model::analysis::leadership::{leadership_intervals, without_able_leader};
 use faultline_model::sim::trace::Recording;
 use faultline_model::topics::throughput::{speedup, speedup_limit};

@@ -1,6 +1,7 @@
 //! The words that several files of the failure-detector lab share, and its text report.
 
-use faultline_lab_kit::sim::{scenario, strings as labels};
+use faultline_lab_kit::cluster::tabs::strings as labels;
+use faultline_lab_kit::scenario;
 use faultline_model::protocols::membership::formulas::{
     between_false_positives, false_positive_probability, rounds_until_probed,
 };

@@ -1,8 +1,8 @@
 //! The words that several files of the multi-leader lab share, and its text report.
 
-use faultline_lab_kit::sim::client_stats::{ClientStats, Latencies};
-use faultline_lab_kit::sim::conflicts::Conflict;
-use faultline_lab_kit::sim::strings::{self, duration};
+use faultline_lab_kit::cluster::tabs::client_stats::{ClientStats, Latencies};
+use faultline_lab_kit::cluster::tabs::conflicts::Conflict;
+use faultline_lab_kit::cluster::tabs::strings::{self, duration};
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_model::protocols::version::VersionVector;
 use faultline_model::sim::history::{Operation, Value};

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use faultline_lab_kit::problem::tiles::{self, Tile};
 use faultline_lab_kit::problem::{self, Expected, Figure, Part, Posed, Problem, ProblemSource, SetQuestion};
+use faultline_lab_kit::scenario::live_params::config_at;
 use faultline_lab_kit::settings::setting::{Config, SettingValue};
-use faultline_lab_kit::sim::live_params::config_at;
 use faultline_model::protocols::quorum_system::{Family, Quorum, first, letters, members};
 use faultline_model::sim::scenario::Action;
 use faultline_model::units::prng::{SimRng, between, pick};
@@ -344,7 +344,7 @@ fn votes_in_words(config: &QuorumConfig, nth: usize) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use expect_test::expect;
-    use faultline_lab_kit::live::live_report;
+    use faultline_lab_kit::cluster::live_report;
     use faultline_lab_kit::page_state::scene;
     use faultline_lab_tests::problems::{check_answers, check_generated, mistake, report};
 

@@ -17,12 +17,12 @@ mod tabs;
 mod tests;
 mod view;
 
-use faultline_lab_kit::cluster_page::ClusterPage;
+use faultline_lab_kit::cluster::page::ClusterPage;
+use faultline_lab_kit::cluster::tabs::strings as labels;
+use faultline_lab_kit::cluster::{live_summary, static_picture};
 use faultline_lab_kit::descriptor::{LabSpec, LazyClip, RunSummary, StaticViewProps};
 use faultline_lab_kit::goals::Vocabulary;
-use faultline_lab_kit::live::{live_summary, static_picture};
 use faultline_lab_kit::settings::setting::EmbedOption;
-use faultline_lab_kit::sim::strings as labels;
 use faultline_lab_kit::why::{Explain, explain_query};
 use faultline_lab_kit::{hideable, lab_entry};
 use faultline_platform::content::{self, Lab};

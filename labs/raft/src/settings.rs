@@ -1,13 +1,13 @@
 //! The Raft lab's configuration and its mapping to URL parameters.
 
-use faultline_lab_kit::live::with_standing_faults;
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::standing_faults::with_standing_faults;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, PercentSetting, Setting,
     SliderSetting, TextSetting, row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::raft::{InitialLogs, ParseLogsError, Raft, SafetyRule, SafetyRules, trials};
 use faultline_model::sim::latency::Latency;

@@ -1,6 +1,7 @@
 //! The words that several files of the Raft lab share, and its text report.
 
-use faultline_lab_kit::sim::{Experiment, strings};
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::strings;
 use faultline_model::protocols::raft::election::uncontested_probability;
 use faultline_model::sim::latency::Latency;
 use faultline_model::units::tick::Tick;

@@ -1,10 +1,11 @@
 //! Challenge conditions of the single-leader lab.
 
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::counterexample::goal;
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_lab_kit::goals::values::millis;
 use faultline_lab_kit::goals::{Bound, Condition, ConditionText, Table};
-use faultline_lab_kit::sim::counterexample::goal;
-use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_lab_kit::sim::{Experiment, strings as labels};
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::single_leader::Reads;
 use faultline_model::sim::scenario::{Action, Step};

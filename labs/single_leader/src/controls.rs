@@ -1,9 +1,9 @@
 //! Groups the single-leader lab's settings into panels: cluster size, reads, failover and network.
 
+use faultline_lab_kit::cluster::ClusterLab;
 use faultline_lab_kit::controls::lockable::lockable;
 use faultline_lab_kit::controls::{Controls, fields, wrapper_classes};
 use faultline_lab_kit::layout::Tab;
-use faultline_lab_kit::live::LiveWords;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_platform::query_values::choice_name;

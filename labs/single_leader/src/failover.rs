@@ -1,6 +1,7 @@
 //! Panel on the cost of losing the leader, compared across reruns of the scenario under other settings.
 
-use faultline_lab_kit::sim::{Experiment, strings as labels};
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_model::sim::scenario::write_steps;
 use faultline_model::units::tick::Tick;
 use faultline_platform::navigation::Link;

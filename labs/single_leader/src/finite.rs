@@ -1,9 +1,9 @@
 //! A finite single-leader scenario in the picture of a live run, with each server's role and log.
 
-use faultline_lab_kit::live::{Notation, Panel, ServerView, TimeSeries, ValueCard, ValueStyle};
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::system::System;
+use faultline_lab_kit::cluster::finite::FiniteRun;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::{Notation, Panel, ServerView, TimeSeries, ValueCard, ValueStyle};
 use faultline_lab_kit::why::Explained;
 use faultline_model::analysis::leadership::leadership_intervals;
 use faultline_model::protocols::single_leader::SingleLeader;

@@ -1,6 +1,6 @@
 //! What the goals of the single-leader lab's live run count.
 
-use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus};
+use faultline_lab_kit::cluster::{Counter, GoalContext, GoalStep, OpStatus};
 use faultline_model::units::tick::Tick;
 
 use super::prices::is_saved_write;

@@ -1,8 +1,8 @@
 //! The working of Kafka's in-sync replicas: who is in the set, and what that means for a write.
 
-use faultline_lab_kit::sim::live_params::phases;
-use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_lab_kit::sim::strings::duration;
+use faultline_lab_kit::cluster::tabs::strings::duration;
+use faultline_lab_kit::scenario::SimConfig;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_model::protocols::quorum_system::members;
 use faultline_model::protocols::single_leader::{InSyncHistory, InSyncRules, InSyncSet, ProducerAcks};
 use faultline_model::sim::closed_loop::play;

@@ -1,6 +1,6 @@
 //! The single-leader lab's picture: the first leader between the clients, above a row of followers. A unit is a pixel.
 
-use faultline_lab_kit::live::{ClusterLayout, Participant, Rect};
+use faultline_lab_kit::cluster::{ClusterLayout, Participant, Rect};
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::Anchor;
 use faultline_viz::cluster::layout::{LinkCurve, PictureStyle, elbow, straight};
@@ -142,9 +142,10 @@ fn link_followers(layout: &mut ClusterLayout, leaders: &[u8]) {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::{LiveRun, user_actions};
+    use faultline_lab_kit::cluster::ClusterLab;
+    use faultline_lab_kit::scenario::actions::user_actions;
+    use faultline_lab_kit::scenario::live_params::phases;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::live_params::phases;
     use faultline_model::units::tick::Tick;
     use faultline_viz::cluster::labels::{PARTITION, visible_labels};
     use faultline_viz::cluster::snapshot::ClusterSnapshot;

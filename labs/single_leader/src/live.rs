@@ -7,9 +7,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientHistory, ClusterLayout, Counter, LivePicture, LiveRun, LiveStrings, LiveViewModel, LiveWords, LogRecorder,
-    LogState, Notation, Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, client_history, explain_from_facts,
+use faultline_lab_kit::cluster::{
+    ClientHistory, ClusterLab, ClusterLayout, ClusterPicture, Counter, LiveStrings, LogRecorder, LogState, Notation,
+    Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, RunViewModel, client_history, explain_from_facts,
     leader_workload, message_hops, participant_name, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
@@ -44,26 +44,6 @@ const READ_OFFSET: Tick = Tick::from_millis(21);
 pub const OUT_OF_SYNC: &str = "out of sync";
 
 pub const FAILOVER: Term = Term { text: "failover", id: "failover", tone: Tone::Highlight };
-
-impl LiveRun for LeaderConfig {
-    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
-
-    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let config = &phases[0].1;
-        let phases: Vec<Phase<SingleLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
-
-        let mut servers = ServerRecorder::new(config.followers + 1);
-        let mut elections = Elections::default();
-        let run = play(&config.live_setup(), &phases, until, &mut |moment| {
-            servers.observe(moment.at, moment.replica, moment.state, moment.is_up);
-            elections.observe(moment);
-        });
-
-        let trace = Rc::new(run.trace);
-        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
-        with_failovers(view_model(trace, facts, servers.logs))
-    }
-}
 
 /// Records each server's role and log during a run.
 struct ServerRecorder {
@@ -108,7 +88,7 @@ impl ServerRecorder {
     }
 }
 
-fn view_model(trace: Rc<Trace<SingleLeader>>, facts: Rc<RunFacts>, logs: LogRecorder) -> LiveViewModel {
+fn view_model(trace: Rc<Trace<SingleLeader>>, facts: Rc<RunFacts>, logs: LogRecorder) -> RunViewModel {
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, &REFUSED);
 
     // An entry in the leader's log counts as committed unless another leader takes over. `collect` would link a sort.
@@ -120,10 +100,28 @@ fn view_model(trace: Rc<Trace<SingleLeader>>, facts: Rc<RunFacts>, logs: LogReco
     let hops = message_hops(&*trace, Notation::counting_from(0)).filter(|hop| !hop.is_routine).collect();
     let panel = Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
     let explain = explain_from_facts(facts, Names::LETTERS, ops, |_| None);
-    LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
+    RunViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
 }
 
-impl LiveWords for LeaderConfig {
+impl ClusterLab for LeaderConfig {
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
+
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> RunViewModel {
+        let config = &phases[0].1;
+        let phases: Vec<Phase<SingleLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
+
+        let mut servers = ServerRecorder::new(config.followers + 1);
+        let mut elections = Elections::default();
+        let run = play(&config.live_setup(), &phases, until, &mut |moment| {
+            servers.observe(moment.at, moment.replica, moment.state, moment.is_up);
+            elections.observe(moment);
+        });
+
+        let trace = Rc::new(run.trace);
+        let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
+        with_failovers(view_model(trace, facts, servers.logs))
+    }
+
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana, Ben, the leader and its followers",
@@ -186,7 +184,7 @@ impl LiveWords for LeaderConfig {
         (sentence, format!("Sync = {value}"))
     }
 
-    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
+    fn report_details(&self, _: &RunViewModel, now: Tick) -> String {
         in_sync::report(self, now).into_iter().map(|line| line + "\n").collect()
     }
 }
@@ -200,8 +198,8 @@ fn describe_reader(value: &str) -> (String, String) {
     (sentence.to_owned(), label.to_owned())
 }
 
-impl LivePicture for LeaderConfig {
-    fn layout(&self, view_model: &LiveViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
+impl ClusterPicture for LeaderConfig {
+    fn layout(&self, view_model: &RunViewModel, _: usize, at: Tick, is_tall: bool) -> ClusterLayout {
         let panel = &view_model.panels[0];
         let leader = panel.leader.at(at).copied().unwrap_or_default();
         let asked_by_ben = if self.reader == Reader::AfterAna { None } else { panel.server_asked_by(1, at) };
@@ -248,7 +246,7 @@ impl LeaderConfig {
 }
 
 /// Labels each failover, and narrates its cause.
-fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
+fn with_failovers(mut model: RunViewModel) -> RunViewModel {
     let panel = &mut model.panels[0];
     let times: Vec<Tick> = panel.leader.times().filter(|at| *at > Tick::ZERO).collect();
     for (nth, &at) in times.iter().enumerate() {
@@ -271,9 +269,9 @@ fn with_failovers(mut model: LiveViewModel) -> LiveViewModel {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::OpStatus;
+    use faultline_lab_kit::cluster::OpStatus;
+    use faultline_lab_kit::scenario::live_params::phases;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::live_params::phases;
     use faultline_lab_tests::run_cache::check_run_cache;
 
     use super::*;
@@ -283,7 +281,7 @@ mod tests {
         check_run_cache::<LeaderConfig>();
     }
 
-    fn simulate(more: &str, until: Tick) -> LiveViewModel {
+    fn simulate(more: &str, until: Tick) -> RunViewModel {
         let query = format!("live=10ms&lag=0ms&reads=leader&lat=4ms&ping=6ms&timeout=12ms&{more}");
         LeaderConfig::simulate(&phases(&LeaderConfig::from_query(&query).0), until)
     }

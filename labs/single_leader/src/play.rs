@@ -1,13 +1,13 @@
 //! The controls of a live run in Play: the story's two choices, each with its gain and its price.
 
-use faultline_lab_kit::cluster_page::leader_button;
+use faultline_lab_kit::cluster::page::leader_button;
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
 use faultline_lab_kit::controls::{Controls, field};
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
+use faultline_lab_kit::scenario::SimConfig;
+use faultline_lab_kit::scenario::live_params::LiveParams;
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_lab_kit::sim::live_params::LiveParams;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::rounded_ms;
 

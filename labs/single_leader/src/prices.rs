@@ -1,6 +1,6 @@
 //! What the choices of a live run gain and cost, measured in short runs of their own.
 
-use faultline_lab_kit::live::{ClientResult, LiveRun, LiveViewModel, OpStatus};
+use faultline_lab_kit::cluster::{ClientResult, ClusterLab, OpStatus, RunViewModel};
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::units::tick::Tick;
 
@@ -68,7 +68,7 @@ fn crash_outcome(config: &LeaderConfig, at: Tick) -> CrashOutcome {
     }
 }
 
-fn simulate(config: &LeaderConfig, steps: Vec<Step>, until: Tick) -> LiveViewModel {
+fn simulate(config: &LeaderConfig, steps: Vec<Step>, until: Tick) -> RunViewModel {
     let mut config = config.clone();
     config.scenario.steps = steps;
     LeaderConfig::simulate(&[(Tick::ZERO, config)], until)

@@ -1,7 +1,7 @@
 //! Runs the single-leader cluster, measures the cost of its failovers and reruns the scenario under other settings.
 
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::client_stats::Latencies;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::client_stats::Latencies;
 use faultline_model::analysis::checks::{Property, WriteOrder, consistent_prefix, one_leader};
 use faultline_model::analysis::counterexample::{Scope, SearchSpec};
 use faultline_model::analysis::leadership::{LeadershipInterval, leadership_intervals, without_able_leader};

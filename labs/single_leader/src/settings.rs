@@ -1,11 +1,11 @@
 //! Settings of the single-leader lab and their query-string encoding.
 
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
     TextSetting, row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::single_leader::{Apply, Failover, InSyncRules, ProducerAcks, Reads, SingleLeader};
 use faultline_model::sim::latency::Latency;
@@ -486,9 +486,9 @@ mod tests {
 
     #[test]
     fn a_live_run_never_claims_to_wait_for_more_followers_than_it_has() {
-        use faultline_lab_kit::live::user_actions;
         use faultline_lab_kit::page_state::scene::parse;
-        use faultline_lab_kit::sim::live_params::config_at;
+        use faultline_lab_kit::scenario::actions::user_actions;
+        use faultline_lab_kit::scenario::live_params::config_at;
         let config = parse::<LeaderConfig>("followers=2&do=&live=150ms&set=100ms acks=2").with_followers(1);
         assert_eq!((config_at(&config, Tick(150_000)).acks, user_actions(&config).len()), (1, 1));
         let mut linked = config;

@@ -1,7 +1,8 @@
 //! The words that several files of the single-leader lab share, and its text report.
 
-use faultline_lab_kit::sim::client_stats::Latencies;
-use faultline_lab_kit::sim::{Experiment, strings};
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::client_stats::Latencies;
+use faultline_lab_kit::cluster::tabs::strings;
 use faultline_model::protocols::single_leader::ProducerAcks;
 
 use super::in_sync;

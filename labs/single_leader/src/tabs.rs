@@ -1,5 +1,8 @@
 //! Lazy-loaded chunk of the single-leader lab: the verdicts, the action menu and the tabs.
 
+use faultline_lab_kit::cluster::tabs::counterexample::goal::shorter_run;
+use faultline_lab_kit::cluster::tabs::counterexample::{SearchRequest, search, searchable_verdicts};
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::frame::tabs::{TabSet, dynamic_section, goal_section, section};
 use faultline_lab_kit::layout::Tab;
@@ -8,9 +11,6 @@ use faultline_lab_kit::real_system::named_configs::{
 };
 use faultline_lab_kit::real_system::tab::{lost_write_offer, real_system_section, simulated_recording};
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
-use faultline_lab_kit::sim::counterexample::goal::shorter_run;
-use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use faultline_lab_kit::sim::page::SimPage;
 use faultline_model::sim::history::Command;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
@@ -27,7 +27,7 @@ use super::settings::LeaderConfig;
 use super::theory::theory;
 use super::{in_sync, run, strings};
 
-type LeaderPage = SimPage<LeaderConfig>;
+type LeaderPage = ClusterTabProps<LeaderConfig>;
 
 lazy_view! { static SEARCH: SearchRequest<LeaderConfig> = single_leader_search::single_leader_search(find_counterexample); }
 

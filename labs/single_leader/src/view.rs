@@ -1,7 +1,7 @@
 //! Page component of the single-leader lab: the cluster, with the main controls beside it and the tabs.
 
 use faultline_lab_kit::clip::RunClip;
-use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::cluster::page::{ClusterRest, ClusterSpec, SharedRest};
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::settings::setting::Config;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{LiveViewModel, Participant, live_facts, participant_name};
+use faultline_lab_kit::cluster::{Participant, RunViewModel, live_facts, participant_name};
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::timeouts::{better_network, more_servers, other_server, round_trip};
 use faultline_lab_kit::why::{Case, Explained, Milestone, Remedy, Rerun};
 use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, Needs, Reason, RunFacts, Shortfall};
@@ -59,7 +59,7 @@ impl Explained for LeaderConfig {
         (is_own_write && !self.is_live()).then_some(&labels::MISSED_OWN_WRITE)
     }
 
-    fn milestones(model: &LiveViewModel) -> Vec<Milestone> {
+    fn milestones(model: &RunViewModel) -> Vec<Milestone> {
         let leader = &model.panels[0].leader;
         let changes = leader.times().zip(leader.values()).filter(|(at, _)| *at > Tick::ZERO);
         changes.map(|(at, new_leader)| failover(model, at, *new_leader)).collect()
@@ -231,7 +231,7 @@ impl LeaderConfig {
     }
 }
 
-fn failover(model: &LiveViewModel, at: Tick, new_leader: u8) -> Milestone {
+fn failover(model: &RunViewModel, at: Tick, new_leader: u8) -> Milestone {
     let name = participant_name(Participant::Server(new_leader));
     let mut statement = format!("{name} is the new leader.");
     let mut earlier = model.results.iter().filter(|result| result.invoked <= at);

@@ -1,4 +1,4 @@
-//! Page component of the retry storm lab: the picture, with the story and main controls beside it and the tabs.
+//! StormPage component of the retry storm lab: the picture, with the story and main controls beside it and the tabs.
 
 use std::rc::Rc;
 
@@ -61,7 +61,7 @@ pub fn StormLab() -> Html {
     let progress = jobs::progress_bar(&job.progress, &JOB_STRINGS);
     match (*prepared).clone() {
         Some((run, trace_index)) => {
-            html! { <Page {session} {layout} {run} {trace_index} {progress} is_settled={job.is_settled} /> }
+            html! { <StormPage {session} {layout} {run} {trace_index} {progress} is_settled={job.is_settled} /> }
         }
         None => {
             let page =
@@ -72,7 +72,7 @@ pub fn StormLab() -> Html {
 }
 
 #[derive(Properties)]
-struct PageProps {
+struct StormPageProps {
     layout: LabLayout,
     session: Session<StormConfig>,
     run: Rc<Run>,
@@ -83,7 +83,7 @@ struct PageProps {
 }
 
 /// Never equal, because the layout cannot be compared.
-impl PartialEq for PageProps {
+impl PartialEq for StormPageProps {
     fn eq(&self, _: &Self) -> bool {
         false
     }
@@ -91,7 +91,7 @@ impl PartialEq for PageProps {
 
 /// The page for a finished run. It mounts only once there is a run, because the story starts playback immediately.
 #[component]
-fn Page(PageProps { session, layout, run, trace_index, progress, is_settled }: &PageProps) -> Html {
+fn StormPage(StormPageProps { session, layout, run, trace_index, progress, is_settled }: &StormPageProps) -> Html {
     let rest = use_rest(&REST, layout);
     let timeline = run.timeline(trace_index.clone());
     let page = use_timeline_page(session, layout.clone(), trace_index, timeline, &PAGE_SPEC);

@@ -15,7 +15,7 @@ use faultline_viz::cluster::general_layout::{Format, layout_of};
 use faultline_viz::cluster::holdings::Holding;
 use faultline_viz::cluster::instant::RunKind;
 use faultline_viz::cluster::responses::{Flaw, Responses};
-use faultline_viz::cluster::view_model::{ClusterRun, LiveViewModel, NEVER, TimeSeries, ValueCard, ValueStyle};
+use faultline_viz::cluster::view_model::{ClusterRun, NEVER, RunViewModel, TimeSeries, ValueCard, ValueStyle};
 use faultline_viz::description::description;
 use faultline_viz::playback::trace_index::TraceIndex;
 use faultline_viz::playback::{Playhead, animated};
@@ -57,7 +57,7 @@ pub fn view_model<'a>(
         }
     }
 
-    let model = LiveViewModel::new(vec![finite_panel(index, &holdings, &responses)], Vec::new(), Vec::new());
+    let model = RunViewModel::new(vec![finite_panel(index, &holdings, &responses)], Vec::new(), Vec::new());
     ClusterRun { model: Rc::new(model), actions: Rc::new(faults(index)), stale_from: NEVER, kind: RunKind::Finite }
 }
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::sim::panels::forked;
-use faultline_lab_kit::sim::strings::ACTIONS;
+use faultline_lab_kit::cluster::tabs::strings::ACTIONS;
+use faultline_lab_kit::scenario::actions::forked;
 use faultline_model::sim::history::Command;
 use faultline_model::sim::scenario::{Action, Step, ms};
 use faultline_model::sim::trace::{Event, EventKind, Recording};

@@ -6,12 +6,12 @@ use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::playback::Place;
 
 use super::{Move, PageState, scene};
-use crate::live::user_actions;
+use crate::scenario::Scenario;
+use crate::scenario::actions::forked;
+use crate::scenario::actions::user_actions;
+use crate::scenario::limit::Limit;
+use crate::scenario::live_params::{SettingChange, config_at};
 use crate::settings::setting::Config;
-use crate::sim::limit::Limit;
-use crate::sim::live_params::{SettingChange, config_at};
-use crate::sim::panels::forked;
-use crate::sim::scenario::Scenario;
 
 impl<C: Config> PageState<C> {
     /// Adds a fault, a repair or a request. Doing what the story suggests counts as pressing its main button.

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 use super::address_bar::{remember_latest, use_address_bar};
 use super::{Access, Action, Cause, HostOptions, Mode, Move, PageState, next_tenth, scene};
-use crate::live::user_actions;
+use crate::scenario::actions::user_actions;
 use crate::settings::setting::Config;
 
 /// The page's state as a Yew reducer.

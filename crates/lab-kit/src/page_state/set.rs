@@ -5,8 +5,8 @@ use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::playback::Place;
 
 use super::{Mode, PageState, Phase, scene};
+use crate::scenario::live_params::config_at;
 use crate::settings::setting::{Config, Timing};
-use crate::sim::live_params::config_at;
 
 impl<C: Config> PageState<C> {
     pub(super) fn set(&mut self, key: &'static str, value: String, is_gesture: bool, at: Option<Place>) {

@@ -18,9 +18,9 @@ use faultline_viz::playback::Timeline;
 use faultline_viz::strings::display_name;
 
 use super::recording::{RealEvent, RealOperation, RealOutcome, RealRun};
-use crate::sim::finite::{FiniteRun, LayOut};
-use crate::sim::system::System;
-use crate::sim::{Experiment, ReplicaState};
+use crate::cluster::finite::experiment::{Experiment, ReplicaState};
+use crate::cluster::finite::system::System;
+use crate::cluster::finite::{FiniteRun, LayOut};
 
 /// The length of a step in the trace. The rest of it, after its events, is time to read the caption.
 const STEP: Tick = Tick::from_millis(20);

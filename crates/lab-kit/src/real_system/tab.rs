@@ -12,11 +12,11 @@ use yew::prelude::*;
 
 use super::catalogue::EXHIBITS;
 use super::player::{self, Gallery};
+use crate::cluster::tabs::props::ClusterTabProps;
 use crate::frame::tabs::REAL_SYSTEM;
 use crate::layout::{LabLayout, Tab};
 use crate::page_state::scene;
-use crate::sim::page::SimPage;
-use crate::sim::scenario::SimConfig;
+use crate::scenario::SimConfig;
 
 lazy_view! { static PLAYER: Gallery = real_system::real_system(player::render); }
 
@@ -38,7 +38,7 @@ fn LazyPlayer(LazyPlayerProps { gallery }: &LazyPlayerProps) -> Html {
 }
 
 /// Names the recording whose steps the picture simulates, if there is one.
-pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
+pub fn simulated_recording<C: SimConfig>(page: &ClusterTabProps<C>) -> Option<Html> {
     if page.live().is_some() {
         return None;
     }
@@ -52,7 +52,7 @@ pub fn simulated_recording<C: SimConfig>(page: &SimPage<C>) -> Option<Html> {
 }
 
 /// Offers the lab's first recording, which must be that of a lost write, once the run has lost a write.
-pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
+pub fn lost_write_offer<C: SimConfig>(page: &ClusterTabProps<C>) -> Html {
     let layout = &page.layout;
 
     // A story may have gone on to the remedy, which would then seem to have lost the write.
@@ -75,7 +75,7 @@ pub fn lost_write_offer<C: SimConfig>(page: &SimPage<C>) -> Html {
 }
 
 /// Returns whether the run has lost a write by the playhead.
-fn has_lost_write<C: SimConfig>(page: &SimPage<C>) -> bool {
+fn has_lost_write<C: SimConfig>(page: &ClusterTabProps<C>) -> bool {
     let at = page.playhead.at;
     if let Some(live) = page.live() {
         return live.run.model.results.iter().any(|result| result.lost_at.is_some_and(|lost| lost <= at));

@@ -21,7 +21,7 @@ use faultline_platform::query_values::{
 };
 
 use super::service_inputs::ServiceInputs;
-use crate::sim::scenario::Scenario;
+use crate::scenario::Scenario;
 
 /// A setting that an embed can lock, or an element that it can hide: its name in URLs and its label.
 pub type EmbedOption = (&'static str, &'static str);

@@ -6,7 +6,7 @@ use faultline_model::analysis::explain::{Anomaly, Fact, Moment, Replacement, Run
 use faultline_model::sim::history::{Command, Operation};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::Term;
-use faultline_viz::cluster::view_model::LiveViewModel;
+use faultline_viz::cluster::view_model::RunViewModel;
 use faultline_viz::names::Names;
 
 use super::milestone::Milestone;
@@ -174,7 +174,7 @@ pub trait Explained: Rerun {
     }
 
     /// Returns the lab's own events in a live run, in time order.
-    fn milestones(_: &LiveViewModel) -> Vec<Milestone> {
+    fn milestones(_: &RunViewModel) -> Vec<Milestone> {
         Vec::new()
     }
 

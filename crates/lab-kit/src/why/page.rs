@@ -10,7 +10,7 @@ use faultline_model::units::tick::Tick;
 use faultline_ui::widgets::placeholder;
 use faultline_viz::cluster::history_chart::Aside;
 use faultline_viz::cluster::spotlight::Spotlight;
-use faultline_viz::cluster::view_model::LiveViewModel;
+use faultline_viz::cluster::view_model::RunViewModel;
 use faultline_viz::names::Names;
 use faultline_viz::playback::Playhead;
 use faultline_viz::wording::Narrate;
@@ -29,7 +29,7 @@ pub struct RunOnScreen {
     /// The facts of each system that has any.
     pub systems: Vec<Rc<RunFacts>>,
     /// The view model of a simulator lab's run.
-    pub model: Option<Rc<LiveViewModel>>,
+    pub model: Option<Rc<RunViewModel>>,
     /// The name of each system, if there are several.
     pub titles: Vec<&'static str>,
     pub names: Names,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use faultline_lab_kit::descriptor::LabSpec;
 
-use crate::page::{Page, open};
+use crate::page::{RenderedPage, open};
 
 pub const EMPTY_NAME: &str = "Empty name";
 
@@ -73,7 +73,7 @@ pub fn mistakes_in_report(report: &str) -> BTreeSet<String> {
 }
 
 pub fn mistakes_on_page<C: LabSpec>(query: &str) -> BTreeSet<String> {
-    Page::new(&open::<C>(query)).sentences().flat_map(mistakes).collect()
+    RenderedPage::new(&open::<C>(query)).sentences().flat_map(mistakes).collect()
 }
 
 #[test]

@@ -7,9 +7,9 @@ pub mod raw;
 pub mod reasons;
 mod requests;
 
+use faultline_lab_kit::cluster::ClusterLab;
 use faultline_lab_kit::descriptor::LabSpec;
-use faultline_lab_kit::live::LiveLab;
-use faultline_lab_kit::sim::live_params::phases;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::why::{Explained, Question, Subject, explain_query, inquire};
 use faultline_model::analysis::checks::{WriteOrder, monotonic_reads, stale_read};
 use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, Needs, RunFacts, Verdict};
@@ -85,7 +85,7 @@ fn meets_its_needs(fact: &Fact) -> bool {
     }
 }
 
-pub fn check_marks<C: LabSpec + LiveLab>() {
+pub fn check_marks<C: LabSpec + ClusterLab>() {
     let mut n_marked = 0;
     for query in queries::<C>() {
         let config = C::from_query(&query).0;

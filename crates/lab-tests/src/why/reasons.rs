@@ -4,10 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_lab_kit::cluster::ClusterLab;
 use faultline_lab_kit::descriptor::LabSpec;
-use faultline_lab_kit::live::LiveLab;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Explained, Explanation, Question, Subject, explain_query, inquire};
 use faultline_model::sim::scenario::{Action, Step, parse_steps, write_steps};
 use faultline_model::units::prng::{SimRng, stream};
@@ -210,7 +210,7 @@ pub fn check_links<C: LabSpec + Explained>(raw_runs: RawRuns<C>) {
     tally.assert_all_hold(C::LAB);
 }
 
-pub fn live_runs<C: LiveLab>(config: &C) -> Option<Vec<RawRun>> {
+pub fn live_runs<C: ClusterLab>(config: &C) -> Option<Vec<RawRun>> {
     let until = config.scenario().live.until?;
     Some(C::simulate(&phases(config), until).traces.iter().map(|trace| RawRun::new(&**trace)).collect())
 }

@@ -7,7 +7,7 @@ use faultline_model::units::tick::Tick;
 
 use super::draw::{name_among, participant_name};
 use super::hops::to_participant;
-use super::view_model::{LiveViewModel, Participant};
+use super::view_model::{Participant, RunViewModel};
 
 /// A timed user action.
 #[derive(Debug, Clone, PartialEq)]
@@ -28,7 +28,7 @@ pub type DescribeChange = fn(&str, &str) -> (String, String);
 
 impl UserAction {
     /// Describes the action in a sentence, with the server names of `model`.
-    pub fn describe(&self, model: &LiveViewModel, describe_change: DescribeChange) -> String {
+    pub fn describe(&self, model: &RunViewModel, describe_change: DescribeChange) -> String {
         match &self.kind {
             UserActionKind::Step(action) => describe_action_among(model.server_names(), action),
             UserActionKind::Set(key, value) => describe_change(key, value).0,

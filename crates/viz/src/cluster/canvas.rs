@@ -35,14 +35,14 @@ pub struct Canvas {
     pub input: Option<CanvasInput>,
     /// Whether a question about the run is open.
     pub is_asking: bool,
-    pub staging: Staging,
+    pub framing: StepFraming,
     /// The moment that is being explained.
     pub spotlight: Option<Rc<Spotlight>>,
 }
 
 /// How a story step presents the picture.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Staging {
+pub struct StepFraming {
     /// Replaces the system's title, unless it is empty.
     pub heading: String,
     /// The server whose part the student plays.
@@ -53,7 +53,7 @@ pub struct Staging {
     pub is_timed: bool,
 }
 
-impl Staging {
+impl StepFraming {
     /// Returns the server that cannot see the others.
     pub fn viewpoint(&self) -> Option<u8> {
         if self.is_fogged { self.role } else { None }
@@ -70,7 +70,7 @@ pub struct OverlayContext<'a> {
     pub index: usize,
     pub layout: &'a Rc<ClusterLayout>,
     pub snapshot: &'a ClusterSnapshot,
-    pub staging: &'a Staging,
+    pub framing: &'a StepFraming,
     pub at: Tick,
     /// Whether a question about the run is open.
     pub is_asking: bool,
@@ -120,7 +120,7 @@ impl Canvas {
             overlay,
             input: None,
             is_asking: false,
-            staging: Staging::default(),
+            framing: StepFraming::default(),
             spotlight: None,
         }
     }
@@ -151,7 +151,7 @@ impl Canvas {
     }
 
     pub(super) fn title(&self, index: usize) -> &str {
-        if self.staging.heading.is_empty() { self.run.model.panels[index].title } else { &self.staging.heading }
+        if self.framing.heading.is_empty() { self.run.model.panels[index].title } else { &self.framing.heading }
     }
 
     /// Returns whether the systems stand one above the other.
@@ -224,7 +224,7 @@ impl Canvas {
         let layout = panel.layouts.at(at).unwrap_or(&self.layouts[index]);
         let mut snapshot = ClusterSnapshot::at(panel, layout, actions, at, *stale_from);
         let mut speeches = self.instant(at).speeches(panel);
-        if let Some(server) = self.staging.viewpoint() {
+        if let Some(server) = self.framing.viewpoint() {
             viewpoint::restrict(server, layout, &mut snapshot, &mut speeches);
         }
         SystemFrame { layout, snapshot, speeches }
@@ -251,7 +251,7 @@ impl Canvas {
         let hit_layer = input.map(|input| hit_layer(input, layout, &snapshot, is_divided, has_client_menus));
 
         let own_parts = self.own_parts(index, at, layout, &snapshot);
-        let messages = match self.staging.viewpoint() {
+        let messages = match self.framing.viewpoint() {
             Some(server) => viewpoint::messages(server, panel, layout, at),
             None => draw::messages(panel, layout, at),
         };
@@ -295,8 +295,8 @@ impl Canvas {
     fn own_parts(&self, index: usize, at: Tick, layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html {
         let title = self.title(index);
         let band = (layout.is_lane && !title.is_empty()).then(|| title_band(title, layout));
-        let Canvas { run, staging, is_asking, .. } = self;
-        let context = OverlayContext { run, index, layout, snapshot, staging, at, is_asking: *is_asking };
+        let Canvas { run, framing, is_asking, .. } = self;
+        let context = OverlayContext { run, index, layout, snapshot, framing, at, is_asking: *is_asking };
 
         html! {
             <>

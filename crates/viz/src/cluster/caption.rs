@@ -228,7 +228,7 @@ mod tests {
 
     use super::super::actions::UserAction;
     use super::super::instant::RunKind;
-    use super::super::view_model::{LiveViewModel, NEVER};
+    use super::super::view_model::{NEVER, RunViewModel};
     use super::*;
 
     fn result(row: u8, returned_ms: u64, status: OpStatus) -> (ClientResult, String) {
@@ -263,7 +263,7 @@ mod tests {
         let after_crash = |first: OpStatus| {
             let results =
                 (1..=20).map(|nth| result(0, 10 * nth, if nth == 1 { first } else { OpStatus::Ok })).collect();
-            let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
+            let model = Rc::new(RunViewModel::new(Vec::new(), results, Vec::new()));
             let actions = vec![UserAction { at: Tick(1), kind: UserActionKind::Step(Action::Crash(0)) }].into();
             let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Finite };
             caption(&Instant::at(&run, Tick(205_000), false), &OPTIONS)
@@ -275,7 +275,7 @@ mod tests {
     #[test]
     fn without_bubbles_a_problem_stays_until_the_next_result_in_its_row() {
         let results = vec![result(1, 10, OpStatus::Failed), result(0, 20, OpStatus::Ok), result(1, 30, OpStatus::Ok)];
-        let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
+        let model = Rc::new(RunViewModel::new(Vec::new(), results, Vec::new()));
         let run = ClusterRun { model, actions: Rc::default(), stale_from: NEVER, kind: RunKind::Finite };
         let captions = [5, 15, 25, 35].map(|ms| caption(&Instant::at(&run, Tick(ms * 1_000), false), &OPTIONS));
         assert_eq!(captions, ["hint", "result at 10", "result at 10", "result at 30"]);
@@ -286,7 +286,7 @@ mod tests {
         let with_change_at = |ms: u64| {
             let (failed, text) = result(0, 30, OpStatus::Failed);
             let results = vec![(ClientResult { invoked: Tick(10_000), ..failed }, text)];
-            let model = Rc::new(LiveViewModel::new(Vec::new(), results, Vec::new()));
+            let model = Rc::new(RunViewModel::new(Vec::new(), results, Vec::new()));
             let actions =
                 vec![UserAction { at: Tick(ms * 1_000), kind: UserActionKind::Set("n", "1".to_owned()) }].into();
             let run = ClusterRun { model, actions, stale_from: NEVER, kind: RunKind::Finite };

@@ -1,7 +1,7 @@
 //! The cluster renderer: clients, servers, links and messages at any instant of a run.
 //!
 //! ```text
-//! trace ──▶ LiveViewModel + ClusterLayout ──at(t)──▶ Instant ──▶ Canvas, caption, counters
+//! trace ──▶ RunViewModel + ClusterLayout ──at(t)──▶ Instant ──▶ Canvas, caption, counters
 //! ```
 //!
 //! Every run, live or finite, becomes a [`view_model`]: its messages through [`hops`], and its clients through

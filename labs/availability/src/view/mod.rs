@@ -69,7 +69,7 @@ pub fn AvailabilityLab() -> Html {
     let axis_end_h = use_memo((), |()| Cell::new(0.0));
     let props = PlayProps { context: context.clone(), run: run.clone(), axis: axis_end_h, opened_with_mission };
     let tab_props = AvailabilityTabProps { context, run: run.clone(), layout: layout.clone() };
-    let page = Page { layout: &layout, rest: &rest, props, sheet, year };
+    let page = AvailabilityPageParts { layout: &layout, rest: &rest, props, sheet, year };
 
     let mut controls = page.controls();
     let play = page.add_play_parts(&mut controls);
@@ -104,7 +104,7 @@ fn use_opened_with_mission(session: &Session<AvailabilityConfig>) -> bool {
 }
 
 /// What the page's parts are rendered from.
-struct Page<'a> {
+struct AvailabilityPageParts<'a> {
     layout: &'a LabLayout,
     rest: &'a Rest<AvailabilityRest>,
     props: PlayProps,
@@ -112,7 +112,7 @@ struct Page<'a> {
     year: YearPlayer,
 }
 
-impl Page<'_> {
+impl AvailabilityPageParts<'_> {
     fn context(&self) -> &EditorContext {
         &self.props.context
     }

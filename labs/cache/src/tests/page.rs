@@ -1,6 +1,6 @@
 //! What the lab's page shows and says for a query.
 
-use faultline_lab_tests::page::{Page, open};
+use faultline_lab_tests::page::{RenderedPage, open};
 use faultline_lab_tests::texts::check_shown;
 
 use crate::CacheConfig;
@@ -10,6 +10,6 @@ const CAPTION: &[&str] = &["stage-caption"];
 #[test]
 fn a_restart_without_an_outage_does_not_test_recovery() {
     check_shown::<CacheConfig>("room=1000", CAPTION, &["There was no outage"]);
-    let verdicts = Page::new(&open::<CacheConfig>("room=1000")).text_of(&["verdicts"]);
+    let verdicts = RenderedPage::new(&open::<CacheConfig>("room=1000")).text_of(&["verdicts"]);
     assert!(verdicts.to_lowercase().contains("not tested"), "{verdicts}");
 }

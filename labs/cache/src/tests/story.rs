@@ -1,7 +1,7 @@
 //! The cache lab's picture of the slots, played by its presses.
 
 use faultline_lab_kit::page_state::{Action, Move, PageState, PressableConfig};
-use faultline_lab_tests::page::{Page, open, press};
+use faultline_lab_tests::page::{RenderedPage, open, press};
 use faultline_model::topics::caching::cache_aside::Operation;
 use faultline_model::units::tick::Tick;
 
@@ -25,7 +25,7 @@ fn press_picture(state: &PageState<CacheConfig>, operation: Operation) -> PageSt
 /// Checks the picture without its caption.
 #[track_caller]
 fn assert_draws(state: &PageState<CacheConfig>, expected: &[&str]) {
-    let drawn = Page::new(state).visible_text("canvas");
+    let drawn = RenderedPage::new(state).visible_text("canvas");
     for part in expected {
         assert!(drawn.contains(part), "{} does not draw “{part}”: {drawn}", state.to_query());
     }
@@ -37,7 +37,7 @@ fn solve(number: usize, operations: &[Operation]) -> PageState<CacheConfig> {
     let mut state = open::<CacheConfig>(&format!("step={number}"));
     for operation in operations {
         assert!(state.awaits_press(operation, Tick::ZERO) && !state.awaits_press(&get(BOAT), Tick::ZERO));
-        assert!(Page::new(&state).has_class("awaited"), "{}", state.to_query());
+        assert!(RenderedPage::new(&state).has_class("awaited"), "{}", state.to_query());
         state = press_picture(&state, *operation);
     }
     assert!(state.mode().outcome().is_some_and(|outcome| outcome.is_right), "{}", state.to_query());
@@ -57,7 +57,7 @@ fn the_tasks_of_the_story_are_solved_in_the_picture() {
 fn a_question_takes_no_press_and_only_its_answer_shows_the_outcome() {
     for (number, outcome) in [(3, "evicted"), (4, "stale")] {
         let asked = open::<CacheConfig>(&format!("step={number}"));
-        let page = Page::new(&asked);
+        let page = RenderedPage::new(&asked);
         assert!(!page.text_of(&["stage"]).contains(outcome) && !page.has_class("t-bad"), "step {number}");
         assert!(press_picture(&asked, get(CAT)).screen() == asked.screen());
         assert_draws(&press(&asked, Move::Answer(Some(0))), &[outcome]);
@@ -68,10 +68,10 @@ fn a_question_takes_no_press_and_only_its_answer_shows_the_outcome() {
 fn beating_lru_draws_fifo_beside_it() {
     let start = open::<CacheConfig>("challenge=cache-beat-lru");
     let parted = [CAT, MOON].map(get).into_iter().fold(start, |state, operation| press_picture(&state, operation));
-    assert!(Page::new(&parted).picture_text().contains("LRU evicts the boat. FIFO evicts the cat."));
+    assert!(RenderedPage::new(&parted).picture_text().contains("LRU evicts the boat. FIFO evicts the cat."));
     let won = press_picture(&parted, get(BOAT));
     assert_draws(&won, &["LRU miss miss miss hit miss miss 1 of 6", "FIFO miss miss miss hit miss hit 2 of 6"]);
-    assert!(Page::new(&won).has_class("takeaway") && !Page::new(&parted).has_class("takeaway"));
+    assert!(RenderedPage::new(&won).has_class("takeaway") && !RenderedPage::new(&parted).has_class("takeaway"));
 }
 
 #[test]
@@ -79,12 +79,14 @@ fn a_released_link_to_typed_requests_opens_in_the_picture_and_takes_presses() {
     let opened = open::<CacheConfig>("challenge=cache-beat-lru&show=steps&typed=1+2+3+1+4&places=3");
     assert_draws(&opened, &["get 4", "evicted", "FIFO"]);
     let won = press_picture(&opened, get(1));
-    assert!(won.to_query().contains("typed=1+2+3+1+4+2&") && Page::new(&won).has_class("takeaway"));
+    assert!(won.to_query().contains("typed=1+2+3+1+4+2&") && RenderedPage::new(&won).has_class("takeaway"));
 }
 
 #[test]
 fn a_full_run_says_how_to_go_on() {
     let full = open::<CacheConfig>(&format!("show=photos&do={}", "get+cat;".repeat(100)));
     assert!(press_picture(&full, get(MOON)).screen() == full.screen());
-    assert!(Page::new(&full).text_of(&["stage-caption"]).contains("limit of 100 steps. Press Undo or Start again."));
+    assert!(
+        RenderedPage::new(&full).text_of(&["stage-caption"]).contains("limit of 100 steps. Press Undo or Start again.")
+    );
 }

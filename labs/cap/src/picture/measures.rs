@@ -1,7 +1,7 @@
 //! The quantities in the CAP picture: which side has a majority, how far apart the servers are, and a bar of the money
 //! paid out or the time waited.
 
-use faultline_lab_kit::live::{ClusterLayout, Participant, Rect, TimeSeries, participant_name};
+use faultline_lab_kit::cluster::{ClusterLayout, Participant, Rect, TimeSeries, participant_name};
 use faultline_model::sim::latency::Latency;
 use faultline_model::sim::scenario::ms;
 use faultline_model::units::tick::Tick;

@@ -1,17 +1,17 @@
 //! The lab's picture: servers on the two sides of a partition, and the C/A/P diagram.
 
 pub mod description;
+pub mod framing;
 pub mod layout;
 pub mod measures;
 pub mod read_outs;
 pub mod rule;
-pub mod staging;
 pub mod triangle;
 
-use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
+use faultline_lab_kit::cluster::{ClusterLayout, ClusterPicture, RunViewModel};
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
-use faultline_viz::cluster::canvas::{Canvas, OverlayContext, Staging};
+use faultline_viz::cluster::canvas::{Canvas, OverlayContext, StepFraming};
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::description::SystemState;
 use yew::{Html, html};
@@ -20,8 +20,8 @@ use self::layout::{PictureNeeds, cluster_layout};
 use super::run::{bank, register};
 use super::settings::{CapConfig, LIVE_NODES, Workload};
 
-impl LivePicture for CapConfig {
-    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
+impl ClusterPicture for CapConfig {
+    fn layout(&self, model: &RunViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
         let is_bank = self.workload == Workload::Bank;
         let cast = Cast::live(LIVE_NODES, if is_bank { &bank::HOMES } else { &register::COORDINATORS });
         let layout = cluster_layout(
@@ -38,13 +38,13 @@ impl LivePicture for CapConfig {
     }
 
     fn overlay(context: &OverlayContext) -> Html {
-        let layers = [staging::overlay, measures::overlay, measures::majority_counts];
+        let layers = [framing::overlay, measures::overlay, measures::majority_counts];
         let described = layers.iter().map(|layer| html! { <g aria-hidden="true">{ layer(context) }</g> });
         described.chain([html! { <g>{ triangle::overlay(context) }</g> }]).collect()
     }
 
-    fn staging(step: &Exercise) -> Staging {
-        staging::staging(step)
+    fn framing(step: &Exercise) -> StepFraming {
+        framing::framing(step)
     }
 
     const RULE: Option<fn(&Canvas, Tick) -> Html> = Some(rule::rule_box);

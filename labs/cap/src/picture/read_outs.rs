@@ -1,8 +1,8 @@
 //! The two read-outs beside the choice of system: Ben's everyday wait, and what a partition does to him.
 
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut};
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::rounded_ms;
 

@@ -1,6 +1,6 @@
 //! The C/A/P diagram: a triangle beside a single system, or three corners in a lane's title band.
 
-use faultline_lab_kit::live::{Participant, participant_name};
+use faultline_lab_kit::cluster::{Participant, participant_name};
 use faultline_ui::memo::memo;
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::cluster::instant::Instant;
@@ -308,8 +308,9 @@ fn client_name(client: u8) -> &'static str {
 mod tests {
     use std::rc::Rc;
 
-    use faultline_lab_kit::live::{LiveRun, user_actions};
+    use faultline_lab_kit::cluster::ClusterLab;
     use faultline_lab_kit::page_state::scene;
+    use faultline_lab_kit::scenario::actions::user_actions;
     use faultline_model::units::tick::Tick;
     use faultline_viz::cluster::instant::RunKind;
     use faultline_viz::cluster::view_model::{ClusterRun, NEVER};

@@ -7,10 +7,10 @@ mod picture;
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::user_actions;
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::problem::equation::Equation;
 use faultline_lab_kit::problem::{self, Expected, Part, Posed, Problem, ProblemSource, SetQuestion, names};
+use faultline_lab_kit::scenario::actions::user_actions;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_model::protocols::quorum_system::{first, members};
 use faultline_model::sim::history::{Command, Operation, Outcome};

@@ -1,9 +1,9 @@
 //! Challenge conditions of the CAP lab. They are checked on both CP and AP, whichever the page shows.
 
+use faultline_lab_kit::cluster::tabs::counterexample::goal;
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_lab_kit::goals::values::millis;
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_lab_kit::sim::counterexample::goal;
-use faultline_lab_kit::sim::strings as labels;
 use faultline_model::analysis::checks::Property;
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::duration_against;
@@ -85,8 +85,8 @@ fn partition_ms(run: &SideRun) -> usize {
 
 #[cfg(test)]
 mod tests {
+    use faultline_lab_kit::cluster::unaided_counts;
     use faultline_lab_kit::goals::GoalError;
-    use faultline_lab_kit::live::unaided_counts;
     use faultline_lab_kit::page_state::scene;
     use faultline_lab_kit::settings::setting::Config;
 

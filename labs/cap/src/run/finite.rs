@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{Participant, TimeSeries, participant_name};
-use faultline_lab_kit::sim::ReplicaState;
-use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::system::System;
+use faultline_lab_kit::cluster::finite::FiniteRun;
+use faultline_lab_kit::cluster::finite::experiment::ReplicaState;
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::{Participant, TimeSeries, participant_name};
 use faultline_lab_kit::why::Explained;
 use faultline_model::analysis::checks::{Property, Violation};
 use faultline_model::analysis::explain::RunFacts;

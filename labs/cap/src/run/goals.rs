@@ -1,6 +1,6 @@
 //! What the goals of the CAP lab's live runs count.
 
-use faultline_lab_kit::live::{ClientResult, Counter, GoalContext, GoalStep, OpStatus, streak};
+use faultline_lab_kit::cluster::{ClientResult, Counter, GoalContext, GoalStep, OpStatus, streak};
 
 use super::verdict::{has_cut_link, is_partitioned};
 use crate::settings::{LIVE_NODES, Side};
@@ -114,8 +114,9 @@ fn streak_in_partition(context: &GoalContext, title: &str, is_read: bool) -> u32
 }
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::{LiveRun, user_actions};
+    use faultline_lab_kit::cluster::ClusterLab;
     use faultline_lab_kit::page_state::scene;
+    use faultline_lab_kit::scenario::actions::user_actions;
     use faultline_model::units::tick::Tick;
 
     use super::*;

@@ -2,10 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientResult, Counter, Guarantee, LiveRun, LiveStrings, LiveViewModel, LiveWords, OpStatus,
-};
-use faultline_lab_kit::sim::combined_fingerprint;
+use faultline_lab_kit::cluster::finite::experiment::combined_fingerprint;
+use faultline_lab_kit::cluster::{ClientResult, ClusterLab, Counter, Guarantee, LiveStrings, OpStatus, RunViewModel};
 use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::clients::Summarise;
@@ -42,10 +40,10 @@ fn with_live_nodes(config: &CapConfig) -> CapConfig {
     CapConfig { nodes: LIVE_NODES, ..config.clone() }
 }
 
-impl LiveRun for CapConfig {
+impl ClusterLab for CapConfig {
     const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
-    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> RunViewModel {
         match phases[0].1.workload {
             Workload::Value => register::simulate(&with_live_nodes(&phases[0].1), until),
             Workload::Bank => {
@@ -58,9 +56,7 @@ impl LiveRun for CapConfig {
     fn hash_traces(traces: &[Rc<dyn Recording>]) -> String {
         combined_fingerprint(traces.iter().map(|trace| trace.fingerprint()))
     }
-}
 
-impl LiveWords for CapConfig {
     const STRINGS: &'static LiveStrings = &REGISTER;
 
     fn strings(&self) -> &'static LiveStrings {
@@ -141,8 +137,8 @@ fn counters(results: &[ClientResult], tallies: &[Tally], nothing: &str) -> Vec<(
 #[cfg(test)]
 mod tests {
     use faultline_lab_kit::page_state::scene;
+    use faultline_lab_kit::scenario::SimConfig;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::scenario::SimConfig;
     use faultline_lab_tests::run_cache::check_run_cache;
 
     use super::*;

@@ -13,9 +13,9 @@ mod why;
 
 use std::ops::Range;
 
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::conflicts::CausalProtocol;
-use faultline_lab_kit::sim::fingerprint;
+use faultline_lab_kit::cluster::finite::experiment::fingerprint;
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::tabs::conflicts::CausalProtocol;
 use faultline_model::analysis::checks::{Finding, Property};
 use faultline_model::analysis::counterexample::SearchSpec;
 use faultline_model::analysis::fault_state::FaultState;
@@ -192,10 +192,10 @@ impl SideRun {
 #[cfg(test)]
 mod tests {
     use expect_test::{Expect, expect};
+    use faultline_lab_kit::cluster::tabs::client_stats::Latencies;
+    use faultline_lab_kit::cluster::tabs::conflicts::Conflict;
+    use faultline_lab_kit::cluster::tabs::strings;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::client_stats::Latencies;
-    use faultline_lab_kit::sim::conflicts::Conflict;
-    use faultline_lab_kit::sim::strings;
     use faultline_lab_tests::counterexample::{check_shortest_run_cards, violated_properties};
     use faultline_model::protocols::caspaxos::CasPaxos;
     use faultline_model::protocols::leaderless::Leaderless;

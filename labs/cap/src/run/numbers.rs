@@ -1,8 +1,8 @@
 //! The main results as numbers, for `faultline report --json`.
 
+use faultline_lab_kit::cluster::{ClusterLab, OpStatus, finite_counts, live_counts};
 use faultline_lab_kit::descriptor::Numbers;
-use faultline_lab_kit::live::{LiveRun, OpStatus, finite_counts, live_counts};
-use faultline_lab_kit::sim::live_params::phases;
+use faultline_lab_kit::scenario::live_params::phases;
 
 use super::SideRun;
 use crate::settings::{CapConfig, Show, Side, Workload};

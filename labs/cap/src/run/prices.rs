@@ -1,6 +1,6 @@
 //! What each system costs Ben in a live run: his everyday wait, and what a partition does to him. Both come from short runs.
 
-use faultline_lab_kit::live::{ClientResult, OpStatus};
+use faultline_lab_kit::cluster::{ClientResult, OpStatus};
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::units::tick::Tick;
 

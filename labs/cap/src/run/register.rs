@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientResult, CompletedOp, Expression, LiveViewModel, MessageGlyph, MessageHop, Notation, OpStatus, Panel,
-    Participant, Speech, TimeSeries, ValueStyle, client_history, message_hops, participant_name, single_value_server,
+use faultline_lab_kit::cluster::{
+    ClientResult, CompletedOp, Expression, MessageGlyph, MessageHop, Notation, OpStatus, Panel, Participant,
+    RunViewModel, Speech, TimeSeries, ValueStyle, client_history, message_hops, participant_name, single_value_server,
     with_clients,
 };
 use faultline_model::analysis::explain::{Elections, Explainable, RunFacts};
@@ -43,7 +43,7 @@ struct SystemRun {
 }
 
 /// Simulates the displayed systems up to `until`.
-pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
+pub fn simulate(config: &CapConfig, until: Tick) -> RunViewModel {
     let runs = config.show.live_sides().iter().enumerate().map(|(index, side)| match side {
         Side::Cp => run_system(config, index, *side, config.consensus(), until),
         _ => run_system(config, index, *side, config.leaderless(*side), until),
@@ -57,7 +57,7 @@ pub fn simulate(config: &CapConfig, until: Tick) -> LiveViewModel {
     let explain = Rc::new(move |nth: usize, narrate: Option<Narrate>| explain(&marks[nth], &facts, narrate));
 
     let (panels, traces) = systems.into_iter().map(|system| (system.panel, system.trace)).unzip();
-    LiveViewModel { results, explain, ..LiveViewModel::new(panels, Vec::new(), traces) }
+    RunViewModel { results, explain, ..RunViewModel::new(panels, Vec::new(), traces) }
 }
 
 /// A result in the history strip.
@@ -240,7 +240,7 @@ fn server_name(op: &CompletedOp) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::live_report;
+    use faultline_lab_kit::cluster::live_report;
     use faultline_lab_kit::page_state::scene;
 
     use super::*;

@@ -4,7 +4,7 @@
 //! success only if it also began after it. A finite run tells one story, so its failures count until its end, and its
 //! earlier successes are set aside only during a partition.
 
-use faultline_lab_kit::live::{Panel, UserActionKind};
+use faultline_lab_kit::cluster::{Panel, UserActionKind};
 use faultline_model::analysis::fault_state::FaultState;
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
@@ -401,8 +401,9 @@ pub fn connected_groups(actions: &[UserAction], at: Tick, n_servers: u8) -> Vec<
 mod tests {
     use std::rc::Rc;
 
-    use faultline_lab_kit::live::{LiveRun, user_actions};
+    use faultline_lab_kit::cluster::ClusterLab;
     use faultline_lab_kit::page_state::scene;
+    use faultline_lab_kit::scenario::actions::user_actions;
     use faultline_viz::cluster::instant::RunKind;
     use faultline_viz::cluster::view_model::{ClusterRun, NEVER};
 

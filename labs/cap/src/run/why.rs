@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::live_facts;
+use faultline_lab_kit::cluster::live_facts;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::why::{Case, Explained, Remedy, conflicts, timeouts};
 use faultline_model::analysis::explain::{AnomalyKind, Fact, Needs, RunFacts, Shortfall};

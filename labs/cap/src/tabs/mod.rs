@@ -5,6 +5,11 @@ mod theory;
 
 use std::rc::Rc;
 
+use faultline_lab_kit::cluster::tabs::comparison::{NamedStats, conflicts_panel, results_table, verdict_table_with};
+use faultline_lab_kit::cluster::tabs::counterexample::goal::shorter_run;
+use faultline_lab_kit::cluster::tabs::counterexample::{SearchRequest, search, searchable};
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
+use faultline_lab_kit::cluster::tabs::strings::answered;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::frame::tabs::{TabSet, goal_section, section};
 use faultline_lab_kit::layout::Tab;
@@ -12,11 +17,6 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::real_system::tab::real_system_section;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sections::theory::folded;
-use faultline_lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table_with};
-use faultline_lab_kit::sim::counterexample::goal::shorter_run;
-use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable};
-use faultline_lab_kit::sim::page::SimPage;
-use faultline_lab_kit::sim::strings::answered;
 use faultline_model::analysis::checks::Property;
 use faultline_model::sim::history::Command;
 use faultline_model::units::tick::Tick;
@@ -48,13 +48,13 @@ fn search_view(request: &SearchRequest<CapConfig>) -> Html {
 /// Inputs of the tabs.
 #[derive(Clone)]
 pub struct CapTabProps {
-    pub page: SimPage<CapConfig>,
+    pub page: ClusterTabProps<CapConfig>,
     /// The displayed systems of a finite scenario. It has no sides in a live run.
     pub run: Rc<CapRun>,
 }
 
 impl CapTabProps {
-    fn new(page: &SimPage<CapConfig>) -> CapTabProps {
+    fn new(page: &ClusterTabProps<CapConfig>) -> CapTabProps {
         if page.live().is_some() {
             return CapTabProps { page: page.clone(), run: Rc::new(CapRun { sides: Vec::new() }) };
         }
@@ -129,7 +129,7 @@ static TABS: TabSet<CapTabProps> = TabSet {
 };
 
 /// Renders the tabs.
-pub fn render_tabs(page: &SimPage<CapConfig>) -> Html {
+pub fn render_tabs(page: &ClusterTabProps<CapConfig>) -> Html {
     page.tabs(CapTabProps::new(page), &TABS)
 }
 
@@ -169,7 +169,7 @@ const FORK_HINT: &str =
     "Your action applies to every system at the current time. Later faults are removed, and later requests still run.";
 
 /// Renders the action menu. An action applies to all systems at the playhead.
-pub fn action_menu(page: &SimPage<CapConfig>) -> Html {
+pub fn action_menu(page: &ClusterTabProps<CapConfig>) -> Html {
     let buttons = client_ops(page.config().story);
     let options = MenuOptions { operations: &buttons, slow: Tick::from_millis(60), skew_us: None };
     page.action_menu(&options, hint(FORK_HINT))

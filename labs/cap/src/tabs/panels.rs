@@ -1,11 +1,11 @@
 //! The CAP lab's tab panels. Each answers a common question about CAP from runs of the current scenario.
 
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::controls::lockable::lockable;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::live_params::initial_config;
-use faultline_lab_kit::sim::strings as labels;
+use faultline_lab_kit::scenario::live_params::initial_config;
 use faultline_model::analysis::checks::Property;
 use faultline_model::sim::latency::Latency;
 use faultline_model::sim::scenario::parse_steps;

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::layout::Tab;
-use faultline_lab_kit::live::{
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
+use faultline_lab_kit::cluster::{
     Bubble, ClientSlot, ClusterLayout, Expression, Participant, Rect, ServerView, Speech, ValueCard, ValueStyle,
 };
+use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::sections::theory::{Chapter, chapters, drawing};
-use faultline_lab_kit::sim::page::SimPage;
 use faultline_ui::term::with_emphasis;
 use faultline_ui::widgets::{dynamic_text, placeholder};
 use faultline_viz::cluster::draw;
@@ -32,7 +32,7 @@ const CLASSES: [[&str; 3]; 4] = [
 ];
 
 /// Renders the chapters, once the tab is open.
-pub fn theory(page: &SimPage<CapConfig>) -> Html {
+pub fn theory(page: &ClusterTabProps<CapConfig>) -> Html {
     if !page.layout.is_open(Tab::Theory) {
         return placeholder();
     }

@@ -3,7 +3,7 @@
 use faultline_lab_tests::descriptions::{assert_has, page};
 use faultline_lab_tests::instants::bubbles_of_step;
 use faultline_lab_tests::one_picture::{check_drawn, check_one_picture};
-use faultline_lab_tests::page::Page;
+use faultline_lab_tests::page::RenderedPage;
 use faultline_platform::content;
 use faultline_platform::query::encode_query;
 use faultline_viz::cluster::instant::UNKNOWN;
@@ -43,7 +43,7 @@ fn every_story_step_challenge_figure_and_card_has_the_labs_own_picture() {
 fn an_outdated_balance_or_cart_is_marked_like_any_old_value() {
     let n_old = |steps: &str| {
         let query = encode_query(&format!("side=ap&merge=merge&at=60ms&do={steps}"));
-        Page::at::<CapConfig>(&query).texts_of_each("old").len()
+        RenderedPage::at::<CapConfig>(&query).texts_of_each("old").len()
     };
     assert_eq!(n_old("0 write c0 r0 b=100;30 partition r0 | r1 r2;40 withdraw c0 r0 b=80;90 heal"), 2);
     assert_eq!(n_old("0 add c0 r0 cart=milk;30 partition r0 r1 | r2;40 add c0 r0 cart=eggs;90 heal"), 1);

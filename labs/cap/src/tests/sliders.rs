@@ -1,10 +1,10 @@
 //! The switch in Play: its read-outs, and the new run that it starts.
 
-use faultline_lab_kit::live::UserActionKind;
+use faultline_lab_kit::cluster::UserActionKind;
 use faultline_lab_kit::page_state::PageState;
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_lab_tests::live::{LiveControls, Probe};
-use faultline_lab_tests::page::{Page, open};
+use faultline_lab_tests::page::{RenderedPage, open};
 use faultline_model::sim::scenario::parse_steps;
 use faultline_model::units::tick::Tick;
 
@@ -18,7 +18,7 @@ fn fault(text: &str) -> UserActionKind {
 
 #[test]
 fn cap_shows_each_price_before_the_cut_and_a_switch_keeps_the_partition() {
-    let prices = |state: &PageState<CapConfig>| Page::new(state).spoken_text("read-outs");
+    let prices = |state: &PageState<CapConfig>| RenderedPage::new(state).spoken_text("read-outs");
     let cp = open::<CapConfig>("mode=play");
     assert!(prices(&cp).contains("18 ms") && prices(&cp).contains("Ben is refused"), "{}", prices(&cp));
 
@@ -28,5 +28,5 @@ fn cap_shows_each_price_before_the_cut_and_a_switch_keeps_the_partition() {
 
     let scenario = ap.scene().scenario();
     assert_eq!(scenario.live.until, Some(Tick::from_millis(68)));
-    assert!(Page::new(&ap).description().contains("The network is partitioned"));
+    assert!(RenderedPage::new(&ap).description().contains("The network is partitioned"));
 }

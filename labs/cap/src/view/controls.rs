@@ -1,10 +1,10 @@
 //! The CAP lab's controls beside the picture: the system and the network.
 
+use faultline_lab_kit::cluster::UserActionKind;
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::controls::read_out::ReadOut;
 use faultline_lab_kit::controls::{Controls, wrapper_classes};
 use faultline_lab_kit::layout::Tab;
-use faultline_lab_kit::live::UserActionKind;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::sim::scenario::Action;

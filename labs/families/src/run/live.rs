@@ -1,8 +1,9 @@
 //! The live run (`live=`): Ana and Ben keep sending requests to all three designs.
 
-use faultline_lab_kit::live::{UserActionKind, user_actions};
-use faultline_lab_kit::sim::combined_fingerprint;
-use faultline_lab_kit::sim::live_params::config_at;
+use faultline_lab_kit::cluster::UserActionKind;
+use faultline_lab_kit::cluster::finite::experiment::combined_fingerprint;
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::config_at;
 use faultline_model::sim::closed_loop::{Phase, ReplicaSnapshot, play};
 use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::trace::Recording;

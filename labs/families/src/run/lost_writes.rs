@@ -44,8 +44,8 @@ fn acknowledged_writes(operations: &[Operation]) -> impl Iterator<Item = &Operat
 
 #[cfg(test)]
 mod tests {
+    use faultline_lab_kit::cluster::finite::experiment::Experiment;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::Experiment;
     use faultline_model::analysis::checks::Property;
     use faultline_model::sim::world::run;
     use faultline_platform::query::encode_query;

@@ -9,10 +9,10 @@ pub mod live;
 mod lost_writes;
 pub mod score;
 
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::conflicts::CausalProtocol;
-use faultline_lab_kit::sim::system::System;
-use faultline_lab_kit::sim::{Experiment, fingerprint};
+use faultline_lab_kit::cluster::finite::experiment::{Experiment, fingerprint};
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::tabs::conflicts::CausalProtocol;
 use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::versions::Conflicts;
 

@@ -3,12 +3,12 @@
 pub mod cases;
 mod workload;
 
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting, Setting, SliderSetting,
     TextSetting, row, state_row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::leaderless::{Leaderless, Repair};
 use faultline_model::protocols::multi_leader::MultiLeader;

@@ -5,6 +5,11 @@ mod theory;
 
 use std::rc::Rc;
 
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::tabs::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
+use faultline_lab_kit::cluster::tabs::props::{ClusterTabProps, PageRun};
+use faultline_lab_kit::cluster::tabs::strings as labels;
+use faultline_lab_kit::cluster::tabs::strings::duration;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::frame::tabs::{RenderedSection, TabSet, section};
 use faultline_lab_kit::layout::run_handle::RunDescription;
@@ -14,11 +19,6 @@ use faultline_lab_kit::sections::history_link;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::comparison::{NamedStats, conflicts_panel, results_table, verdict_table};
-use faultline_lab_kit::sim::page::{PageRun, SimPage};
-use faultline_lab_kit::sim::strings as labels;
-use faultline_lab_kit::sim::strings::duration;
-use faultline_lab_kit::sim::system::System;
 use faultline_model::sim::history::Command;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
@@ -60,13 +60,13 @@ impl FamiliesTabProps {
     }
 
     /// Returns the page as the shared sections of a finite scenario see it, or `None` in a live run.
-    fn finite_page(&self) -> Option<SimPage<FamiliesConfig>> {
+    fn finite_page(&self) -> Option<ClusterTabProps<FamiliesConfig>> {
         if self.config.scenario.live.until.is_some() {
             return None;
         }
         let FamiliesTabProps { config, session, layout, playhead, selection, shows_routine } = self.clone();
         let systems = LAST_SYSTEMS.with(|cache| cache.get_or_compute(&config.run_key(), |_| self.run().systems()));
-        Some(SimPage { session, run: PageRun::Finite(systems), playhead, layout, selection, shows_routine })
+        Some(ClusterTabProps { session, run: PageRun::Finite(systems), playhead, layout, selection, shows_routine })
     }
 
     /// Returns the scene with the playhead at the moment of the call.

@@ -1,7 +1,7 @@
 //! Tab contents that compare the replication strategies.
 
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
 use faultline_lab_kit::controls::fields;
-use faultline_lab_kit::sim::client_stats::ClientStats;
 use faultline_model::topics::throughput::speedup_limit;
 use faultline_platform::format::fixed;
 use faultline_platform::navigation::Link;

@@ -1,7 +1,7 @@
 //! What a press in the picture does: run a case, crash a server, or change a live run at the playhead.
 
 use faultline_lab_kit::page_state::session::Session;
-use faultline_lab_kit::sim::live_params::config_at;
+use faultline_lab_kit::scenario::live_params::config_at;
 use faultline_model::sim::scenario::{Action, Links, STEPS_MAX, Step};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;

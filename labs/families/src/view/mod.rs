@@ -13,7 +13,7 @@ use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::page_state::{Mode, scene};
 use faultline_lab_kit::rest::use_rest;
-use faultline_lab_kit::sim::limit::Limit;
+use faultline_lab_kit::scenario::limit::Limit;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::Exercise;
 use faultline_platform::embed;

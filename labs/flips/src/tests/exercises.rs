@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::page_state::Move;
 use faultline_lab_tests::goals::check_fixed;
-use faultline_lab_tests::page::{Page, open, press};
+use faultline_lab_tests::page::{RenderedPage, open, press};
 
 use crate::FlipsConfig;
 
@@ -14,9 +14,9 @@ fn a_challenge_fixes_the_settings_that_would_miss_its_point() {
 #[test]
 fn a_question_stays_above_its_verdict_when_the_next_step_answers_it() {
     let asked = press(&open::<FlipsConfig>(""), Move::OpenStep(1));
-    assert!(Page::new(&asked).text_of(&["ask"]).starts_with("Does the checksum detect the error?"));
+    assert!(RenderedPage::new(&asked).text_of(&["ask"]).starts_with("Does the checksum detect the error?"));
     assert!(
-        Page::new(&press(&asked, Move::Answer(Some(1))))
+        RenderedPage::new(&press(&asked, Move::Answer(Some(1))))
             .text_of(&["asked"])
             .starts_with("Does the checksum detect the error?")
     );

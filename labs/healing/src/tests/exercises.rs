@@ -1,7 +1,7 @@
 //! The lab's story, questions and goals, played through the reducer.
 
 use faultline_lab_tests::goals::{check_fixed, check_unreached};
-use faultline_lab_tests::page::{Page, open};
+use faultline_lab_tests::page::{RenderedPage, open};
 
 use crate::HealingConfig;
 
@@ -20,7 +20,7 @@ fn a_challenge_fixes_the_settings_that_would_miss_its_point() {
 fn the_headroom_must_cover_the_fullest_node() {
     let is_reached = |(nodes, pods): (u8, u8)| {
         let query = format!("challenge=healing-nobody-feels-the-five-minutes&busy=80&nodes={nodes}&pods={pods}&run=8");
-        Page::at::<HealingConfig>(&query).has_class("takeaway")
+        RenderedPage::at::<HealingConfig>(&query).has_class("takeaway")
     };
     assert_eq!([(4, 7), (5, 9), (1, 9), (5, 10), (6, 11)].map(is_reached), [false, false, false, true, true]);
 }

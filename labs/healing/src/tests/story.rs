@@ -2,7 +2,7 @@
 
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig, scene};
 use faultline_lab_tests::content::presets;
-use faultline_lab_tests::page::{Page, open, press};
+use faultline_lab_tests::page::{RenderedPage, open, press};
 use faultline_model::topics::kubernetes::Action as ClusterAction;
 use faultline_model::topics::kubernetes::Action::{DeletePod, PowerOff, PowerOn, SetReplicas};
 use faultline_platform::content;
@@ -31,7 +31,7 @@ fn answer(state: &PageState<HealingConfig>) -> PageState<HealingConfig> {
 
 #[track_caller]
 fn assert_draws(state: &PageState<HealingConfig>, expected: &[&str]) {
-    let drawn = Page::new(state).visible_text("canvas");
+    let drawn = RenderedPage::new(state).visible_text("canvas");
     for part in expected {
         assert!(drawn.contains(part), "{} does not draw “{part}”: {drawn}", state.to_query());
     }
@@ -40,8 +40,8 @@ fn assert_draws(state: &PageState<HealingConfig>, expected: &[&str]) {
 #[test]
 fn the_picture_shows_what_each_step_of_the_story_says() {
     let start = open::<HealingConfig>("");
-    assert_eq!(Page::new(&start).attribute("data-asking"), None);
-    assert!(Page::new(&start).has_class("awaited"));
+    assert_eq!(RenderedPage::new(&start).attribute("data-asking"), None);
+    assert!(RenderedPage::new(&start).has_class("awaited"));
     let deleted = act(&start, DeletePod(4));
     assert!(matches!(deleted.mode(), Mode::Story { index: 0, phase: Phase::Answered(_), .. }));
     // Only a browser plays the outcome and stops where it ends, which is where its link opens.
@@ -50,7 +50,7 @@ fn the_picture_shows_what_each_step_of_the_story_says() {
     assert_draws(&played, &["sees 5", "wants 6", "creates 1"]);
     let replaced = next(&deleted);
     assert_draws(&replaced, &["pod 7", "sees 6", "start 30 s", "All requests succeed"]);
-    assert!(!Page::new(&next(&replaced)).picture_text().contains("no power"));
+    assert!(!RenderedPage::new(&next(&replaced)).picture_text().contains("no power"));
     let silent = answer(&next(&replaced));
     assert_draws(&silent, &["silent: 30 of 55 s", "sees 6", "Act nothing", "33 % of requests fail"]);
     let tolerated = next(&silent);
@@ -89,7 +89,7 @@ fn no_goal_or_open_question_takes_a_press() {
     for challenge in &exercises.challenges {
         let opened = press(&open::<HealingConfig>(""), Move::OpenChallenge(challenge));
         assert!(act(&opened, PowerOn(2)).scene() == opened.scene(), "{}", challenge.id);
-        assert!(!Page::new(&opened).has_class("pressable"), "{}", challenge.id);
+        assert!(!RenderedPage::new(&opened).has_class("pressable"), "{}", challenge.id);
     }
 }
 

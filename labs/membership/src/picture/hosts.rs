@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::clip::RunClip;
+use faultline_lab_kit::cluster::{
+    ClusterLab, ClusterLayout, ClusterPicture, DrawPicture, Panel, Participant, PictureHost, Rect, RunViewModel,
+};
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::editing::presses::Presses;
-use faultline_lab_kit::live::{
-    ClusterLayout, DrawPicture, LivePicture, LiveRun, LiveViewModel, LiveWords, Panel, Participant, PictureHost, Rect,
-    user_actions,
-};
+use faultline_lab_kit::scenario::SimConfig;
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::sim::scenario::{Action, HoldTarget, Links, Step};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
@@ -30,9 +30,9 @@ use crate::run::monitor::{MONITOR, Monitor};
 use crate::run::record::ClusterRecord;
 use crate::settings::MembershipConfig;
 
-impl LivePicture for MembershipConfig {
+impl ClusterPicture for MembershipConfig {
     /// Lists the servers and the links that can be cut. The lab draws its own picture, so they need no positions.
-    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, _: bool) -> ClusterLayout {
+    fn layout(&self, model: &RunViewModel, _: usize, _: Tick, _: bool) -> ClusterLayout {
         let n = model.panels[0].servers.len() as u8;
         let origin = (0.0, 0.0);
         let mut layout =

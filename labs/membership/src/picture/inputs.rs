@@ -1,7 +1,7 @@
 //! The parts of both pictures that can be pressed: servers, their menus and their links.
 
+use faultline_lab_kit::cluster::Participant;
 use faultline_lab_kit::editing::presses::{PressTarget, Presses, press_button};
-use faultline_lab_kit::live::Participant;
 use faultline_model::sim::scenario::Action;
 use faultline_ui::icon::{CLOCK, CRASH};
 use faultline_viz::cluster::actions::{link_between, name_action};

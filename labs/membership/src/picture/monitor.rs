@@ -1,7 +1,7 @@
 //! Draws the monitor: a row for each server with its heartbeats, its silence and its verdict. One timeout line crosses
 //! the rows and the histogram below them.
 
-use faultline_lab_kit::live::{MessageHop, Panel, Participant};
+use faultline_lab_kit::cluster::{MessageHop, Panel, Participant};
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::milliseconds;
 use faultline_ui::icon::HEART;

@@ -1,6 +1,6 @@
 //! The faults in force at one time, and the server that they single out.
 
-use faultline_lab_kit::live::{Participant, UserActionKind};
+use faultline_lab_kit::cluster::{Participant, UserActionKind};
 use faultline_model::sim::network::for_each_link;
 use faultline_model::sim::scenario::{Action, HoldTarget, Links};
 use faultline_model::units::ids::Endpoint;
@@ -104,8 +104,8 @@ fn candidates(action: &Action) -> Vec<u8> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::user_actions;
     use faultline_lab_kit::page_state::scene;
+    use faultline_lab_kit::scenario::actions::user_actions;
 
     use super::*;
     use crate::settings::MembershipConfig;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{LiveViewModel, Panel};
-use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::system::System;
+use faultline_lab_kit::cluster::finite::FiniteRun;
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::{Panel, RunViewModel};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::UserAction;
 use faultline_viz::cluster::instant::Instant;
@@ -22,7 +22,7 @@ pub fn finite_run(config: &MembershipConfig, _: bool) -> FiniteRun {
     let MembershipRun { experiment, record, .. } = MembershipRun::compute(config);
     let system = System::new(crate::LAB.title, experiment);
     let panel = Panel { lab_data: LabData::new(record.clone()), ..Panel::default() };
-    let model = LiveViewModel::new(vec![panel], Vec::new(), Vec::new());
+    let model = RunViewModel::new(vec![panel], Vec::new(), Vec::new());
     let captioned = record.clone();
     let caption = Rc::new(move |it: &Instant| caption(Focus::new(&captioned, &it.run.actions, it.at)));
     let run = FiniteRun::with_own_renderer(vec![system], model, caption);

@@ -1,6 +1,6 @@
 //! What the goals of the failure detector lab's live run count.
 
-use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus, UserActionKind};
+use faultline_lab_kit::cluster::{Counter, GoalContext, GoalStep, OpStatus, UserActionKind};
 use faultline_model::sim::scenario::Action;
 use faultline_model::units::tick::Tick;
 

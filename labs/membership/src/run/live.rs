@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientResult, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Liveness, MessageGlyph, Notation, OpStatus,
-    Panel, Participant, ServerView, TimeSeries, message_hops,
+use faultline_lab_kit::cluster::{
+    ClientResult, ClusterLab, Counter, LiveStrings, Liveness, MessageGlyph, Notation, OpStatus, Panel, Participant,
+    RunViewModel, ServerView, TimeSeries, message_hops,
 };
 use faultline_model::protocols::membership::{Membership, MembershipViews, State};
 use faultline_model::sim::closed_loop::{Phase, Round, play};
@@ -36,10 +36,10 @@ const ONE_MONITOR: LiveStrings = LiveStrings {
     time_scale: 10,
 };
 
-impl LiveRun for MembershipConfig {
+impl ClusterLab for MembershipConfig {
     const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
-    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> RunViewModel {
         let config = &phases[0].1;
         let steps = &config.scenario.steps;
         let has_monitor = config.watcher == Watcher::Monitor;
@@ -67,20 +67,18 @@ impl LiveRun for MembershipConfig {
             marks
         };
 
-        let view_model = LiveViewModel::new(vec![panel], marks, vec![recording]);
-        LiveViewModel { bands: downtime_bands(steps), ..view_model }
+        let view_model = RunViewModel::new(vec![panel], marks, vec![recording]);
+        RunViewModel { bands: downtime_bands(steps), ..view_model }
     }
 
-    fn liveness(model: &LiveViewModel, at: Tick) -> Option<Liveness> {
+    fn liveness(model: &RunViewModel, at: Tick) -> Option<Liveness> {
         let names: Vec<String> =
             undetected(&model.panels[0], at).into_iter().map(|server| name(server).to_string()).collect();
         let awaited =
             (!names.is_empty()).then(|| format!("Not every watcher has detected the crash of {}.", names.join(", ")));
         Some(Liveness { name: "Completeness: a watched server’s crash is eventually detected", awaited })
     }
-}
 
-impl LiveWords for MembershipConfig {
     const STRINGS: &'static LiveStrings = &ONE_MONITOR;
     const RELEASED_ROW_NAMES: &'static [(&'static str, &'static str)] =
         &[(ONE_MONITOR.rows[1], "Found (ms)"), (ONE_MONITOR.rows[2], "False positive")];
@@ -193,7 +191,7 @@ fn server_views(steps: &[Step], server: u8) -> TimeSeries<ServerView> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::live_summary;
+    use faultline_lab_kit::cluster::live_summary;
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_tests::run_cache::check_run_cache;
     use faultline_platform::query::encode_query;

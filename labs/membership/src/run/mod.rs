@@ -11,7 +11,7 @@ pub mod record;
 
 use std::rc::Rc;
 
-use faultline_lab_kit::sim::Experiment;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
 use faultline_model::protocols::membership::Membership;
 use faultline_model::protocols::membership::Message;
 use faultline_model::sim::trace::Payload;

@@ -2,7 +2,7 @@
 //!
 //! The monitor is the fourth server of an ordinary run with fixed-timeout heartbeats. Only its own view is shown.
 
-use faultline_lab_kit::live::TimeSeries;
+use faultline_lab_kit::cluster::TimeSeries;
 use faultline_model::protocols::membership::{MembershipViews, State, StateChange};
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::sim::trace::{DeliveryStatus, MessageRecord};

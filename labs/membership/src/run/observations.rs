@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use faultline_lab_kit::live::{Band, ClientResult, OpStatus, Participant, participant_name};
+use faultline_lab_kit::cluster::{Band, ClientResult, OpStatus, Participant, participant_name};
 use faultline_model::protocols::membership::{CrashDetection, MembershipViews, State, StateChange};
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::sim::trace::{DeliveryStatus, MessageRecord};

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::TimeSeries;
+use faultline_lab_kit::cluster::TimeSeries;
 use faultline_model::protocols::membership::{Belief, Detector, Membership, MembershipViews, Message, Note, State};
 use faultline_model::sim::closed_loop::ReplicaSnapshot;
 use faultline_model::sim::trace::{DeliveryStatus, EventKind, MessageRecord, Payload, Trace};

@@ -2,12 +2,12 @@
 
 mod presses;
 
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, IntegerSetting, PercentSetting, Setting,
     SettingValue, SliderSetting, TextSetting, row, state_row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::membership::formulas::{Intervals, shortest_suspicion};
 use faultline_model::protocols::membership::large_cluster::NODES_MAX;

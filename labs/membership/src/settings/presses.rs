@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use faultline_lab_kit::live::user_actions;
 use faultline_lab_kit::page_state::PressableConfig;
-use faultline_lab_kit::sim::panels::forked;
+use faultline_lab_kit::scenario::actions::forked;
+use faultline_lab_kit::scenario::actions::user_actions;
 use faultline_model::sim::scenario::{AT_MAX, Action, STEPS_MAX};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::actions::link_between;

@@ -4,16 +4,16 @@ pub mod large_cluster;
 mod theory;
 pub mod view_matrix;
 
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::frame::tabs::{TabSet, dynamic_section, section};
 use faultline_lab_kit::layout::Tab;
+use faultline_lab_kit::scenario::SimConfig;
+use faultline_lab_kit::scenario::actions::forked;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
-use faultline_lab_kit::sim::page::SimPage;
-use faultline_lab_kit::sim::panels;
-use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_lab_kit::sim::system::System;
 use faultline_model::protocols::membership::{CrashDetection, MembershipViews};
 use faultline_model::sim::scenario::{Action, HoldTarget, Links};
 use faultline_model::units::ids::Endpoint;
@@ -36,7 +36,7 @@ use super::strings;
 /// Inputs of the tabs: the page and its finite run.
 #[derive(Clone)]
 struct MembershipTabProps {
-    page: SimPage<MembershipConfig>,
+    page: ClusterTabProps<MembershipConfig>,
     run: MembershipRun,
 }
 
@@ -98,7 +98,7 @@ static TABS: TabSet<MembershipTabProps> = TabSet {
     report: |props| strings::report(props.page.config(), &props.run),
 };
 
-pub fn render_tabs(page: &SimPage<MembershipConfig>) -> Html {
+pub fn render_tabs(page: &ClusterTabProps<MembershipConfig>) -> Html {
     let mut config = page.config().without_playhead();
     // A live run shows none of the sections that need this run, so its actions must not recompute it.
     if page.live().is_some() {
@@ -154,7 +154,7 @@ fn since_text(last: Option<&CrashDetection>) -> String {
 }
 
 /// Renders the less common settings.
-fn settings_tab(page: &SimPage<MembershipConfig>) -> Html {
+fn settings_tab(page: &ClusterTabProps<MembershipConfig>) -> Html {
     let session = &page.session;
     let config = page.config();
     let keys: &[&str] = match config.detector {
@@ -181,7 +181,7 @@ fn messages_text(config: &MembershipConfig) -> String {
 }
 
 /// Renders the menu of actions on the cluster at the playhead.
-pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
+pub fn action_menu(page: &ClusterTabProps<MembershipConfig>) -> Html {
     let actions = MenuOptions { operations: &[], slow: Tick::from_secs(6), skew_us: None };
     let Some(system) = page.system() else { return placeholder() };
     let n = usize::from(page.config().servers);
@@ -193,7 +193,7 @@ pub fn action_menu(page: &SimPage<MembershipConfig>) -> Html {
 }
 
 /// Renders the button that holds or releases all of a node's messages. Holding them simulates a long process pause.
-fn hold_button(page: &SimPage<MembershipConfig>, system: &System, replica: u8) -> Html {
+fn hold_button(page: &ClusterTabProps<MembershipConfig>, system: &System, replica: u8) -> Html {
     let others: Vec<Endpoint> =
         (0..page.config().servers).filter(|other| *other != replica).map(Endpoint::Replica).collect();
     let me = Endpoint::Replica(replica);
@@ -211,7 +211,7 @@ fn hold_button(page: &SimPage<MembershipConfig>, system: &System, replica: u8) -
         let action = action.clone();
         session.change(false, move |config| {
             let scenario = config.scenario_mut();
-            scenario.steps = panels::forked(&scenario.steps, playhead.at, action);
+            scenario.steps = forked(&scenario.steps, playhead.at, action);
             scenario.at = Some(playhead.at);
         });
     });

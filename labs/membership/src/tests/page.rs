@@ -1,9 +1,9 @@
 //! What the lab's page shows and says for a query.
 
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_lab_tests::descriptions::{assert_has, page};
 use faultline_lab_tests::instants::{check_from, prediction};
-use faultline_lab_tests::page::{Page, open};
+use faultline_lab_tests::page::{RenderedPage, open};
 use faultline_lab_tests::texts::check_shown;
 use faultline_platform::query::encode_query;
 
@@ -29,7 +29,7 @@ fn beside_a_cut_link_the_expected_figures_say_that_they_cover_random_loss_only()
 
 #[test]
 fn trials_wait_for_their_tab() {
-    let membership = Page::new(&open::<MembershipConfig>("seed=1")).text_of(&["drawers"]);
+    let membership = RenderedPage::new(&open::<MembershipConfig>("seed=1")).text_of(&["drawers"]);
     assert!(membership.contains("Gossip in larger clusters") && !membership.contains("Among "), "{membership}");
 }
 

@@ -1,12 +1,12 @@
 //! The failure-detector lab's controls beside the picture: the timeout with its trade-off, or the detector's settings.
 
-use faultline_lab_kit::cluster_page::timed_controls;
+use faultline_lab_kit::cluster::page::timed_controls;
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::controls::{Controls, wrapper_classes};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, scene};
+use faultline_lab_kit::scenario::live_params::initial_config;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::initial_config;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, ViewOption};
 use faultline_platform::format::{compact_percent, fixed, format_thousands, milliseconds};
@@ -177,8 +177,8 @@ fn examples(session: &Session<MembershipConfig>) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::{LiveRun, OpStatus};
-    use faultline_lab_kit::sim::live_params::initial_config;
+    use faultline_lab_kit::cluster::{ClusterLab, OpStatus};
+    use faultline_lab_kit::scenario::live_params::initial_config;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 pub mod controls;
 
-use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::cluster::page::{ClusterRest, ClusterSpec, SharedRest};
 use faultline_lab_kit::lazy_rest;
 
 use self::controls::controls;

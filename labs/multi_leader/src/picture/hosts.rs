@@ -3,15 +3,16 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::clip::RunClip;
+use faultline_lab_kit::cluster::{
+    Bubble, ClientSlot, ClusterLab, ClusterLayout, ClusterPicture, DrawPicture, Participant, PictureHost, Rect,
+    RunViewModel,
+};
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::editing::presses::Presses;
-use faultline_lab_kit::live::{
-    Bubble, ClientSlot, ClusterLayout, DrawPicture, LivePicture, LiveRun, LiveViewModel, LiveWords, Participant,
-    PictureHost, Rect, user_actions,
-};
+use faultline_lab_kit::scenario::SimConfig;
+use faultline_lab_kit::scenario::actions::user_actions;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
@@ -26,8 +27,8 @@ use crate::run::finite::finite_run;
 use crate::run::record::RunRecord;
 use crate::settings::MultiConfig;
 
-impl LivePicture for MultiConfig {
-    fn layout(&self, _: &LiveViewModel, _: usize, _: Tick, _: bool) -> ClusterLayout {
+impl ClusterPicture for MultiConfig {
+    fn layout(&self, _: &RunViewModel, _: usize, _: Tick, _: bool) -> ClusterLayout {
         participants()
     }
 

@@ -1,10 +1,10 @@
 //! Challenge conditions of the multi-leader lab.
 
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::tabs::counterexample::goal;
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_lab_kit::goals::values::whole;
 use faultline_lab_kit::goals::{Bound, Condition, ConditionText, Table};
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::counterexample::goal;
-use faultline_lab_kit::sim::strings as labels;
 use faultline_model::protocols::multi_leader::Conflicts;
 use faultline_model::sim::history::Value;
 use faultline_platform::format::pluralise;

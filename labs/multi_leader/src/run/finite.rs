@@ -3,11 +3,11 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{LiveViewModel, Panel};
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::scenario::SimConfig;
-use faultline_lab_kit::sim::system::System;
+use faultline_lab_kit::cluster::finite::FiniteRun;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::{Panel, RunViewModel};
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::protocols::multi_leader::Conflicts;
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::instant::Instant;
@@ -35,7 +35,7 @@ pub fn finite_run(config: &MultiConfig, _: bool) -> FiniteRun {
         lab_data: LabData::new(record.clone()),
         ..Panel::default()
     };
-    let model = LiveViewModel::new(vec![panel], Vec::new(), Vec::new());
+    let model = RunViewModel::new(vec![panel], Vec::new(), Vec::new());
     let config = config.clone();
     let caption = Rc::new(move |instant: &Instant| captions::caption(&config, &record, instant));
     FiniteRun { timeline: Rc::new(timeline), ..FiniteRun::with_own_renderer(vec![system], model, caption) }

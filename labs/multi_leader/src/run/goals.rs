@@ -1,6 +1,6 @@
 //! What the goals of the multi-leader lab's live run count.
 
-use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, UserActionKind, streak};
+use faultline_lab_kit::cluster::{Counter, GoalContext, GoalStep, UserActionKind, streak};
 use faultline_model::sim::scenario::Action;
 
 pub const COUNTERS: &[Counter] = &[

@@ -5,10 +5,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, Notation, Panel, READ_WRITE_GUARANTEES,
-    REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops,
-    with_clients,
+use faultline_lab_kit::cluster::{
+    ClientHistory, ClusterLab, Counter, LiveStrings, Notation, Panel, READ_WRITE_GUARANTEES, REFUSED, RunViewModel,
+    ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader};
@@ -38,10 +37,10 @@ const BEN: u8 = 1;
 const CLEO: u8 = 2;
 const MERGE_NOTE: &str = "Carts and counters would merge. Overwrites of a number cannot, so both stay as siblings.";
 
-impl LiveRun for MultiConfig {
+impl ClusterLab for MultiConfig {
     const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
-    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> RunViewModel {
         let config = &phases[0].1;
         let phases: Vec<Phase<MultiLeader>> = phases.iter().map(|(from, config)| config.phase(*from)).collect();
         let key = parse_builtin("x");
@@ -68,9 +67,7 @@ impl LiveRun for MultiConfig {
         let record = recorder.finish(&trace, facts.clone());
         view_model(trace, facts, servers, record)
     }
-}
 
-impl LiveWords for MultiConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Cleo saved", "Ben got", "You"],
         label: "Two data centres with a leader each",
@@ -151,7 +148,7 @@ fn view_model(
     facts: Rc<RunFacts>,
     servers: Vec<TimeSeries<ServerView>>,
     record: RunRecord,
-) -> LiveViewModel {
+) -> RunViewModel {
     let trace = Rc::new(Narrated::new(trace));
     let hops = message_hops(&*trace, Notation::counting_from(0)).collect();
 
@@ -172,12 +169,12 @@ fn view_model(
         ..Panel::default()
     };
     let explain = explain_from_facts(facts, Names(server_names), ops, |_| None);
-    LiveViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
+    RunViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }
 }
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::MessageGlyph;
+    use faultline_lab_kit::cluster::MessageGlyph;
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_tests::run_cache::check_run_cache;
 

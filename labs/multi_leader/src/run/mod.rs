@@ -12,8 +12,8 @@ mod why;
 
 use std::rc::Rc;
 
-use faultline_lab_kit::sim::client_stats::{ClientStats, Latencies};
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::cluster::tabs::client_stats::{ClientStats, Latencies};
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::counterexample::{Scope, SearchSpec};
 use faultline_model::protocols::multi_leader::{Conflicts, Entry, Loss, Message, MultiLeader, Note, Version, losses};
@@ -234,8 +234,8 @@ fn is_out_of_order(entry: &Entry, known: &[Dot], all: &[AcceptedWrite]) -> bool 
 
 #[cfg(test)]
 mod tests {
+    use faultline_lab_kit::scenario::SimConfig;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::scenario::SimConfig;
 
     use super::*;
 

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::TimeSeries;
+use faultline_lab_kit::cluster::TimeSeries;
 use faultline_model::analysis::explain::{AnomalyKind, RunFacts};
 use faultline_model::protocols::multi_leader::{Conflicts, Entry, Message, MultiLeader, Note, Version};
 use faultline_model::protocols::version::VersionVector;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::live_facts;
+use faultline_lab_kit::cluster::live_facts;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Case, Explained, Remedy, conflicts, timeouts};
 use faultline_model::analysis::explain::{AnomalyKind, Fact, Replacement, RunFacts};
 use faultline_model::protocols::multi_leader::Topology;

@@ -4,11 +4,11 @@ pub mod presses;
 
 use std::fmt;
 
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::settings::setting::{
     ChoiceSetting, Config, Control, DURATION_FIELD, Lens, PercentSetting, Setting, SliderSetting, TextSetting, row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader, Topology};
 use faultline_model::protocols::version::{Dot, VersionVector};

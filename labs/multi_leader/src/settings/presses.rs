@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use faultline_lab_kit::page_state::PressableConfig;
-use faultline_lab_kit::sim::limit::Limit;
-use faultline_lab_kit::sim::panels::forked;
+use faultline_lab_kit::scenario::actions::forked;
+use faultline_lab_kit::scenario::limit::Limit;
 use faultline_model::sim::history::{Command, Value};
 use faultline_model::sim::scenario::{Action, ClientRequest, STEPS_MAX};
 use faultline_model::units::ids::ShortStr;

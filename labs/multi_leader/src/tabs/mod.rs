@@ -5,14 +5,14 @@ mod theory;
 
 use std::rc::Rc;
 
+use faultline_lab_kit::cluster::tabs::counterexample::goal::shorter_run;
+use faultline_lab_kit::cluster::tabs::counterexample::{SearchRequest, search, searchable_verdicts};
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::frame::tabs::{TabSet, goal_section, optional_section, section};
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
-use faultline_lab_kit::sim::counterexample::goal::shorter_run;
-use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use faultline_lab_kit::sim::page::SimPage;
 use faultline_lab_kit::solve::tab::{Offer, WorkingTab, solve_link};
 use faultline_lab_kit::solve::versions;
 use faultline_model::sim::history::{Command, Value};
@@ -36,14 +36,14 @@ thread_local! {
 }
 
 /// Returns the fully analysed run, cached by scenario.
-fn full_run(page: &SimPage<MultiConfig>) -> Rc<MultiLeaderRun> {
+fn full_run(page: &ClusterTabProps<MultiConfig>) -> Rc<MultiLeaderRun> {
     LAST_RUN.with(|cache| cache.get_or_compute(&page.config().run_key(), MultiLeaderRun::compute))
 }
 
 lazy_view! { static SEARCH: SearchRequest<MultiConfig> = multi_leader_search::multi_leader_search(find_counterexample); }
 
 /// Renders the verdict summary, with a counterexample search for each guarantee.
-pub fn guarantees(page: &SimPage<MultiConfig>) -> Html {
+pub fn guarantees(page: &ClusterTabProps<MultiConfig>) -> Html {
     searchable_verdicts(page, &SEARCH)
 }
 
@@ -52,7 +52,7 @@ fn find_counterexample(request: &SearchRequest<MultiConfig>) -> Html {
     search(request, search_spec(request.page.config(), request.property))
 }
 
-static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
+static TABS: TabSet<ClusterTabProps<MultiConfig>> = TabSet {
     sections: &[
         section(Tab::Theory, MAIN_IDEA, |page| theory(page.config().conflicts, page.layout.viewport.is_narrow)),
         section(Tab::Run, "Guarantees", guarantees),
@@ -60,8 +60,10 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
         section(Tab::Run, strings::CONFLICTS_PANEL, conflicts_tab),
         section(Tab::Theory, "Version vectors", |page| comparing(page.config())),
         optional_section(Tab::Working, "", |page| page.config().compares_own_vectors(), |page| working(page.config())),
-        section(Tab::Theory, "Topologies", |page: &SimPage<MultiConfig>| client_only(|| topologies(page.config())))
-            .finite_only(),
+        section(Tab::Theory, "Topologies", |page: &ClusterTabProps<MultiConfig>| {
+            client_only(|| topologies(page.config()))
+        })
+        .finite_only(),
         section(
             Tab::Settings,
             "Example · Network",
@@ -74,7 +76,7 @@ static TABS: TabSet<SimPage<MultiConfig>> = TabSet {
     report: |page| strings::report(page.config(), &full_run(page)),
 };
 
-pub fn render_tabs(page: &SimPage<MultiConfig>) -> Html {
+pub fn render_tabs(page: &ClusterTabProps<MultiConfig>) -> Html {
     page.tabs(page.clone(), &TABS)
 }
 
@@ -98,14 +100,14 @@ fn working(config: &MultiConfig) -> Html {
     html! { <div class="comparing"><WorkingTab offers={vec![offer]} /></div> }
 }
 
-fn conflicts_tab(page: &SimPage<MultiConfig>) -> Html {
+fn conflicts_tab(page: &ClusterTabProps<MultiConfig>) -> Html {
     let config = page.config();
     let run = full_run(page);
     html! { <div class="panels">{ conflicts(config, &run) }{ client_only(|| single_leader_comparison(config, &run)) }</div> }
 }
 
 /// Renders the menu of actions at the playhead.
-pub fn action_menu(page: &SimPage<MultiConfig>) -> Html {
+pub fn action_menu(page: &ClusterTabProps<MultiConfig>) -> Html {
     let operations = client_operations(page.config().workload);
     page.action_menu(
         &MenuOptions { operations: &operations, slow: Tick::from_millis(40), skew_us: Some(5_000_000) },

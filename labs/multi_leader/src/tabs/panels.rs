@@ -1,8 +1,8 @@
 //! Tab contents of the multi-leader lab: write conflicts, the latency cost of a single remote leader, and replication
 //! topologies.
 
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::strings as labels;
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::tabs::strings as labels;
 use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::multi_leader::{Conflicts, Topology};
 use faultline_model::sim::scenario::ms;

@@ -1,7 +1,7 @@
 //! The multi-leader lab's cart: its story by presses, and what its picture shows.
 
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig, scene};
-use faultline_lab_tests::page::{Page, open, press, set};
+use faultline_lab_tests::page::{RenderedPage, open, press, set};
 use faultline_model::sim::scenario::STEPS_MAX;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
@@ -31,14 +31,14 @@ fn pressed(state: &PageState<MultiConfig>, presses: &[CartPress]) -> PageState<M
 
 #[track_caller]
 fn check_picture(state: &PageState<MultiConfig>, expected: &[&str]) {
-    let picture = Page::new(state).visible_text("canvas");
+    let picture = RenderedPage::new(state).visible_text("canvas");
     for part in expected {
         assert!(picture.contains(part), "{} does not show “{part}”: {picture}", state.to_query());
     }
 }
 
-fn page(query: &str) -> Page {
-    Page::at::<MultiConfig>(&encode_query(query))
+fn page(query: &str) -> RenderedPage {
+    RenderedPage::at::<MultiConfig>(&encode_query(query))
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn the_awaited_presses_solve_each_task_of_the_story() {
 fn the_picture_answers_both_questions_but_not_before_the_student() {
     for (step, answer) in [(3, "Where is my milk?"), (6, "I removed the bread!")] {
         let asked = open::<MultiConfig>(&format!("step={step}"));
-        assert!(!Page::new(&asked).visible_text("canvas").contains(answer));
+        assert!(!RenderedPage::new(&asked).visible_text("canvas").contains(answer));
         assert!(pressed(&asked, &[Repair(LINK)]).screen() == asked.screen());
         check_picture(&press(&asked, Move::Answer(Some(0))), &[answer]);
     }
@@ -73,7 +73,7 @@ fn the_picture_answers_both_questions_but_not_before_the_student() {
 
 #[test]
 fn presses_reach_the_goals_about_the_cart() {
-    let is_reached = |state: &PageState<MultiConfig>| Page::new(state).has_class("takeaway");
+    let is_reached = |state: &PageState<MultiConfig>| RenderedPage::new(state).has_class("takeaway");
     let partitioned = pressed(&open("challenge=cart-lost-write"), &CONFLICT);
     assert!(!is_reached(&partitioned) && is_reached(&pressed(&partitioned, &[Repair(LINK)])));
     let start = open::<MultiConfig>("challenge=cart-nothing-lost");
@@ -86,10 +86,12 @@ fn presses_reach_the_goals_about_the_cart() {
 fn a_change_to_siblings_resolves_them_for_good() {
     let conflicted = set(&open("mode=play"), "conflicts", "siblings");
     let healed = pressed(&conflicted, &[Repair(LINK)]);
-    assert!(Page::new(&healed).has_class("siblings"));
+    assert!(RenderedPage::new(&healed).has_class("siblings"));
     let changed = pressed(&healed, &[Toggle(ROME, "bread")]);
-    assert!(!Page::new(&changed).has_class("siblings"));
-    assert!(Page::new(&changed).description().contains("Oslo holds eggs, milk for key cart (version vector 2, 2)"));
+    assert!(!RenderedPage::new(&changed).has_class("siblings"));
+    assert!(
+        RenderedPage::new(&changed).description().contains("Oslo holds eggs, milk for key cart (version vector 2, 2)")
+    );
 }
 
 #[test]
@@ -97,7 +99,7 @@ fn a_full_scenario_takes_no_press_and_says_so() {
     let steps = vec!["0 heal"; STEPS_MAX].join(";");
     let full = open::<MultiConfig>(&encode_query(&format!("story=cart&at=5ms&do={steps}")));
     assert!(pressed(&full, &[Toggle(OSLO, "milk")]).screen() == full.screen());
-    assert!(Page::new(&full).text_of(&["stage-caption"]).contains("Press “Start again”"));
+    assert!(RenderedPage::new(&full).text_of(&["stage-caption"]).contains("Press “Start again”"));
 }
 
 #[test]

@@ -1,11 +1,11 @@
 //! Groups the multi-leader lab's settings into panels: data centres, replication and network.
 
-use faultline_lab_kit::cluster_page::timed_controls;
+use faultline_lab_kit::cluster::page::timed_controls;
 use faultline_lab_kit::controls::{Controls, fields};
 use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::page_state::session::Session;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::scenario::SimConfig;
 use faultline_platform::content::exercises;
 use faultline_ui::widgets::{button, hint, panel};
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 pub mod controls;
 mod play;
 
-use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::cluster::page::{ClusterRest, ClusterSpec, SharedRest};
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::why::render_why;
 

@@ -1,10 +1,11 @@
 //! The controls of the shopping cart in Play: the rule for conflicts with its gain and its price, and the link.
 
+use faultline_lab_kit::cluster::Participant;
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
 use faultline_lab_kit::controls::{Controls, field};
-use faultline_lab_kit::live::{Participant, user_actions};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Action, Mode, PressableConfig};
+use faultline_lab_kit::scenario::actions::user_actions;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_model::protocols::multi_leader::Conflicts;
 use faultline_model::units::tick::Tick;

@@ -1,7 +1,7 @@
 //! The queueing lab: its story played by presses, and what its two pictures show.
 
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, Phase, PressableConfig};
-use faultline_lab_tests::page::{Page, open, press, set};
+use faultline_lab_tests::page::{RenderedPage, open, press, set};
 use faultline_model::units::tick::Tick;
 use faultline_platform::query::encode_query;
 
@@ -23,7 +23,7 @@ fn next(state: &State) -> State {
 
 #[track_caller]
 fn assert_drawn(state: &State, has: &[&str], lacks: &[&str]) {
-    let text = Page::new(state).visible_text("canvas");
+    let text = RenderedPage::new(state).visible_text("canvas");
     assert!(has.iter().all(|part| text.contains(part)), "{} lacks one of {has:?}: {text}", state.to_query());
     assert!(!lacks.iter().any(|part| text.contains(part)), "{} has one of {lacks:?}: {text}", state.to_query());
 }
@@ -40,7 +40,7 @@ fn the_story_is_played_by_its_presses() {
     assert_drawn(&burst, &["134 ms mean wait", "I waited 250 ms"], &[]);
 
     let goal = next(&burst);
-    assert!(Page::new(&goal).has_class("awaited"));
+    assert!(RenderedPage::new(&goal).has_class("awaited"));
     let dragged = set(&goal, "do", "move 6 20ms");
     assert!(dragged.mode().goal().is_some());
     assert_drawn(&dragged, &["No wait!"], &[]);
@@ -82,7 +82,7 @@ fn the_long_run_draws_what_is_wrong_with_it() {
 
 #[test]
 fn an_example_has_neither_the_verdicts_nor_the_goals_of_the_long_run() {
-    let page = Page::new(&open::<QueuesConfig>("mode=play&example=even"));
+    let page = RenderedPage::new(&open::<QueuesConfig>("mode=play&example=even"));
     assert!(page.shows(&["stage-caption"], "No request had to wait") && !page.has_class("verdicts"));
     let goal: State = open("challenge=queues-slow-machine");
     assert!(set(&goal, "example", "even").screen() == goal.screen());

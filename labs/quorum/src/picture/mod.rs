@@ -5,7 +5,7 @@ pub mod layout;
 pub mod overlay;
 pub mod read_outs;
 
-use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
+use faultline_lab_kit::cluster::{ClusterLayout, ClusterPicture, RunViewModel};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::cluster::cast::Cast;
@@ -17,8 +17,8 @@ use self::overlay::overlay;
 use self::read_outs::ReadOuts;
 use super::settings::QuorumConfig;
 
-impl LivePicture for QuorumConfig {
-    fn layout(&self, model: &LiveViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
+impl ClusterPicture for QuorumConfig {
+    fn layout(&self, model: &RunViewModel, _: usize, _: Tick, is_narrow: bool) -> ClusterLayout {
         let catch_up = model.panels[0].lab_data.get().expect("`simulate` records the hints");
         let cast = Cast::live(self.n + self.n_active_spares(), &[]);
         scene_layout(&cast, self, Contents { catch_up, card_width: 0 }, is_narrow)

@@ -1,6 +1,6 @@
 //! What the quorum lab adds to its picture: the shelves of hints, the arrow of a transfer, and the halo of a late write.
 
-use faultline_lab_kit::live::{
+use faultline_lab_kit::cluster::{
     ClusterLayout, MessageGlyph, MessageHop, OpStatus, Participant, Rect, ValueCard, ValueStyle, server_list,
 };
 use faultline_viz::cluster::canvas::OverlayContext;

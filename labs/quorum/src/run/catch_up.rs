@@ -1,6 +1,6 @@
 //! How replicas catch up, in a live or a finite run: who holds which hints, and when a missed write is sent again.
 
-use faultline_lab_kit::live::{Participant, TimeSeries};
+use faultline_lab_kit::cluster::{Participant, TimeSeries};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Replica};
 use faultline_model::sim::trace::{DeliveryStatus, Payload, Trace};
 use faultline_model::units::ids::Endpoint;

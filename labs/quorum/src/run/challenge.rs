@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::counterexample::goal;
 use faultline_lab_kit::goals::values::{decimal, percent, whole};
 use faultline_lab_kit::goals::{Condition, Table};
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::counterexample::goal;
 use faultline_model::analysis::checks::Property;
 use faultline_model::protocols::leaderless::wars::Evaluated;
 use faultline_model::units::decimal::Decimal;

@@ -4,7 +4,7 @@
 //! each client has one, which the simulator runs as a replica after the servers. A client's links in the view are
 //! therefore real links of the run: those of its coordinator.
 
-use faultline_lab_kit::live::Participant;
+use faultline_lab_kit::cluster::Participant;
 use faultline_model::protocols::quorum_system::NAMED_MAX;
 use faultline_model::sim::scenario::{Action, ClientRequest, Links, Step};
 use faultline_model::units::ids::Endpoint;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{Notation, Participant, ServerView};
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::system::System;
+use faultline_lab_kit::cluster::finite::FiniteRun;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::finite::system::System;
+use faultline_lab_kit::cluster::{Notation, Participant, ServerView};
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::explain::RunFacts;
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless};

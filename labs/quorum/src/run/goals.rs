@@ -1,6 +1,6 @@
 //! What the goals of the quorum lab's live run count.
 
-use faultline_lab_kit::live::{Counter, GoalContext, GoalStep, OpStatus, Participant, streak};
+use faultline_lab_kit::cluster::{Counter, GoalContext, GoalStep, OpStatus, Participant, streak};
 use faultline_model::protocols::quorum_system::formulas::is_overlapping;
 use faultline_model::units::tick::Tick;
 

@@ -1,6 +1,6 @@
 //! The messages of a leaderless run, with what the lab knows about their requests.
 
-use faultline_lab_kit::live::{MessageHop, Notation, message_hops};
+use faultline_lab_kit::cluster::{MessageHop, Notation, message_hops};
 use faultline_model::protocols::leaderless::{Leaderless, Message};
 use faultline_model::sim::trace::{Payload, Recording, Trace};
 

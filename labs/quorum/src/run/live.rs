@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientHistory, CompletedOp, Counter, Hops, LiveRun, LiveViewModel, LiveWords, MessageHop, Notation, Panel,
-    Participant, REFUSED, ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts,
-    participant_name,
+use faultline_lab_kit::cluster::{
+    ClientHistory, ClusterLab, CompletedOp, Hops, MessageHop, Notation, Panel, Participant, REFUSED, RunViewModel,
+    ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, participant_name,
 };
-use faultline_lab_kit::sim::live_params::phases;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Version};
 use faultline_model::sim::closed_loop::play_timed;
@@ -23,7 +22,6 @@ use faultline_viz::narrated::Narrated;
 use super::awaited::with_awaited;
 use super::catch_up::CatchUp;
 use super::coordinators::{Coordinators, SERVERS_MAX};
-use super::goals::COUNTERS;
 use super::hops::hops;
 use super::live_setup::BEN;
 use super::rounds::{self, Coordinator, QuorumTrace, digest, marks, with_progress};
@@ -35,47 +33,40 @@ const DISJOINT_WRITES: &str = "Both writes are saved, but their quorums do not [
 /// With more replicas, a note stands inside its server, where there is room for only one.
 const TWO_NOTES_N_MAX: u8 = 4;
 
-impl LiveRun for QuorumConfig {
-    const COUNTERS: &'static [Counter] = COUNTERS;
+/// Simulates the run up to `until`. `configs` lists the settings over time.
+pub fn simulate(configs: &[(Tick, QuorumConfig)], until: Tick) -> RunViewModel {
+    let config = &configs[0].1;
+    let coordinators = Coordinators::new(configs);
+    let phases: Vec<_> = configs.iter().map(|(from, config)| config.phase(*from, coordinators)).collect();
+    let setup = config.live_setup(coordinators);
 
-    fn simulate(configs: &[(Tick, Self)], until: Tick) -> LiveViewModel {
-        let config = &configs[0].1;
-        let coordinators = Coordinators::new(configs);
-        let phases: Vec<_> = configs.iter().map(|(from, config)| config.phase(*from, coordinators)).collect();
-        let setup = config.live_setup(coordinators);
-
-        let mut catch_up = CatchUp::default();
-        let mut servers = initial_servers(coordinators, config.initial);
-        let run = play_timed(&setup, &phases, until, config.timing(coordinators), &mut |snapshot| {
-            let participant = coordinators.participant(snapshot.replica);
-            catch_up.observe(snapshot.at, participant, snapshot.state);
-            if let Participant::Server(server) = participant {
-                let versions = snapshot.state.stored().next().map_or(&[][..], |(_, versions)| versions);
-                let view = server_view(versions, snapshot.is_up, coordinators, config.initial);
-                servers[usize::from(server)].push(snapshot.at, view);
-            }
-        });
-
-        catch_up.add_transfers(&run.trace);
-        if configs.iter().any(|(_, config)| config.has_notes()) {
-            servers = (0..).zip(&servers).map(|(server, views)| with_notes(server, views, configs)).collect();
+    let mut catch_up = CatchUp::default();
+    let mut servers = initial_servers(coordinators, config.initial);
+    let run = play_timed(&setup, &phases, until, config.timing(coordinators), &mut |snapshot| {
+        let participant = coordinators.participant(snapshot.replica);
+        catch_up.observe(snapshot.at, participant, snapshot.state);
+        if let Participant::Server(server) = participant {
+            let versions = snapshot.state.stored().next().map_or(&[][..], |(_, versions)| versions);
+            let view = server_view(versions, snapshot.is_up, coordinators, config.initial);
+            servers[usize::from(server)].push(snapshot.at, view);
         }
+    });
 
-        let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
-        let trace = Rc::new(run.trace);
-        let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
-        let facts = Rc::new(facts.with_discards::<Leaderless>(&run.replicas).with_initial_value(config.initial));
-        let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
-        let rounds = rounds.rounds();
-
-        let recording = Rc::new(Narrated::new(trace.clone()));
-        let hops = drawn_hops(&recording, &trace, coordinators, config.initial);
-        view_model(
-            Simulated { recording, facts, rounds, catch_up },
-            Panel { hops, servers, ..Panel::default() },
-            configs,
-        )
+    catch_up.add_transfers(&run.trace);
+    if configs.iter().any(|(_, config)| config.has_notes()) {
+        servers = (0..).zip(&servers).map(|(server, views)| with_notes(server, views, configs)).collect();
     }
+
+    let quorums: Vec<_> = phases.iter().map(|phase| (phase.from, &phase.protocol)).collect();
+    let trace = Rc::new(run.trace);
+    let facts = RunFacts::from_live(trace.clone(), &phases, Elections::default());
+    let facts = Rc::new(facts.with_discards::<Leaderless>(&run.replicas).with_initial_value(config.initial));
+    let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
+    let rounds = rounds.rounds();
+
+    let recording = Rc::new(Narrated::new(trace.clone()));
+    let hops = drawn_hops(&recording, &trace, coordinators, config.initial);
+    view_model(Simulated { recording, facts, rounds, catch_up }, Panel { hops, servers, ..Panel::default() }, configs)
 }
 
 /// Returns the messages among the servers and the clients' own coordinators, which are drawn as those clients.
@@ -169,7 +160,7 @@ struct Simulated {
 }
 
 /// Builds the view model around a `panel` that has its servers and messages. `configs` lists the settings over time.
-fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) -> LiveViewModel {
+fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) -> RunViewModel {
     let Simulated { recording, facts, rounds, catch_up } = run;
     let config = &configs[0].1;
     let tells_times = config.has_own_latencies();
@@ -208,7 +199,7 @@ fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) ->
         lab_data: LabData::new(catch_up),
         ..panel
     };
-    LiveViewModel {
+    RunViewModel {
         panels: vec![panel],
         results,
         bands: Vec::new(),
@@ -241,7 +232,7 @@ fn explain_success(rounds: &[rounds::Round], completed: &CompletedOp, tells_time
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::OpStatus;
+    use faultline_lab_kit::cluster::OpStatus;
     use faultline_lab_kit::settings::setting::Config;
     use faultline_lab_tests::run_cache::check_run_cache;
     use faultline_viz::cluster::view_model::Quorums;
@@ -253,8 +244,9 @@ mod tests {
     fn a_read_after_a_write_that_timed_out_is_not_called_the_latest_value() {
         let query = "live=400ms&r=1&lat=6ms..7ms&timeout=24ms\
             &do=165.7 crash r0;174.6 crash r1;241.1 restart r0;248.5 restart r1";
-        let report =
-            faultline_lab_kit::live::live_report::<QuorumConfig>(&faultline_lab_kit::page_state::scene::parse(query));
+        let report = faultline_lab_kit::cluster::live_report::<QuorumConfig>(
+            &faultline_lab_kit::page_state::scene::parse(query),
+        );
         let report = report.expect("the run is live");
         assert!(
             report.contains("C replied first, with 6. The last write is unconfirmed, so reads may or may not")
@@ -308,7 +300,7 @@ mod tests {
             ("r=1&w=3&repair=write-back&do=0 crash r0", "a second round trip did not finish in time"),
         ] {
             let query = format!("live=100ms&lat=2ms&timeout=24ms&{query}");
-            let report = faultline_lab_kit::live::live_report::<QuorumConfig>(
+            let report = faultline_lab_kit::cluster::live_report::<QuorumConfig>(
                 &faultline_lab_kit::page_state::scene::parse(&query),
             );
             assert!(report.as_ref().is_some_and(|report| report.contains(sentence)), "{query}: {report:?}");
@@ -334,7 +326,7 @@ mod tests {
         let past = |first: u8, later: u8| {
             let faults = "do=166.4+crash+r0;175.3+crash+r1;220+restart+r0;229+restart+r1";
             let query = format!("live=400ms&n={first}&r=1&lat=6ms..7ms&timeout=24ms&{faults}&set=290ms+n={later}");
-            let phases = faultline_lab_kit::sim::live_params::phases(&QuorumConfig::from_query(&query).0);
+            let phases = faultline_lab_kit::scenario::live_params::phases(&QuorumConfig::from_query(&query).0);
             assert_eq!(phases.last().map(|(_, config)| config.n), Some(later));
             let model = QuorumConfig::simulate(&phases, Tick(400_000));
             let earlier = model.results.iter().filter(|result| result.returned < Tick(290_000));

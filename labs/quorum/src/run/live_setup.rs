@@ -1,6 +1,6 @@
 //! What the simulator is given for a live run: the protocol, the clients' workload and the timing.
 
-use faultline_lab_kit::live::{LiveWords, with_clients};
+use faultline_lab_kit::cluster::{ClusterLab, with_clients};
 use faultline_model::protocols::leaderless::{Conflicts, Leaderless, Repair};
 use faultline_model::sim::closed_loop::{Phase, Request, RequestTarget, Round, RoundRequest, Timing};
 use faultline_model::sim::latency::Latency;

@@ -1,7 +1,8 @@
 //! The words and the pace of the quorum lab's live run.
 
-use faultline_lab_kit::live::{LiveStrings, LiveViewModel, LiveWords, MONOTONIC_READS, READ_WRITE_GUARANTEES};
-use faultline_lab_kit::sim::live_params::config_at;
+use faultline_lab_kit::cluster::Counter;
+use faultline_lab_kit::cluster::{ClusterLab, LiveStrings, MONOTONIC_READS, READ_WRITE_GUARANTEES, RunViewModel};
+use faultline_lab_kit::scenario::live_params::config_at;
 use faultline_model::units::tick::Tick;
 
 use super::{ClosedForm, report};
@@ -12,26 +13,32 @@ use crate::strings;
 const TWO_WRITERS: &LiveStrings = &LiveStrings {
     rows: &["Ana saved", "Ben saved", "You"],
     label: "Ana and Ben take turns to write to the replicas",
-    ..*<QuorumConfig as LiveWords>::STRINGS
+    ..*<QuorumConfig as ClusterLab>::STRINGS
 };
 
 /// A run with a longer round trip plays faster, or a request would take many seconds on screen.
 const NEAR_MAX: Tick = Tick::from_millis(30);
-const FAR: &LiveStrings = &LiveStrings { time_scale: 5, ..*<QuorumConfig as LiveWords>::STRINGS };
+const FAR: &LiveStrings = &LiveStrings { time_scale: 5, ..*<QuorumConfig as ClusterLab>::STRINGS };
 const TWO_WRITERS_FAR: &LiveStrings = &LiveStrings { time_scale: FAR.time_scale, ..*TWO_WRITERS };
 
 /// With distances, a second shows 60 ms. The guide says what to press, so the caption introduces the scene.
 const DISTANT: &LiveStrings = &LiveStrings {
     hint: "Ana writes, and Ben reads just after her. Far replicas take longer to reach.",
     time_scale: 6,
-    ..*<QuorumConfig as LiveWords>::STRINGS
+    ..*<QuorumConfig as ClusterLab>::STRINGS
 };
 const TWO_WRITERS_DISTANT: &LiveStrings = &LiveStrings { time_scale: DISTANT.time_scale, ..*TWO_WRITERS };
 
 /// The history chart's scale for each millisecond to the farthest replica. A mark is then as long as its wait.
 const CHART_SCALE_PER_MS: f64 = 0.036;
 
-impl LiveWords for QuorumConfig {
+impl ClusterLab for QuorumConfig {
+    const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
+
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> RunViewModel {
+        super::live::simulate(phases, until)
+    }
+
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana saved", "Ben got", "You"],
         label: "Ana writes to the replicas, and Ben reads from them",
@@ -110,7 +117,7 @@ impl LiveWords for QuorumConfig {
         Some(format!("Before: N = {}, W = {}, R = {}", self.n, self.w, self.r))
     }
 
-    fn report_details(&self, _: &LiveViewModel, now: Tick) -> String {
+    fn report_details(&self, _: &RunViewModel, now: Tick) -> String {
         let last = config_at(self, now);
         report::quorum_report(&last, &ClosedForm::new(&last)) + "\n"
     }

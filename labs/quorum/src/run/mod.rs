@@ -23,8 +23,8 @@ mod why;
 
 use std::cell::RefCell;
 
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::analysis::checks::Property;
 use faultline_model::analysis::counterexample::SearchSpec;
 use faultline_model::protocols::leaderless::staleness::within_k;

@@ -1,9 +1,9 @@
 //! The main results as numbers, for `faultline report --json`.
 
+use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
+use faultline_lab_kit::cluster::{ClusterLab, finite_counts, live_counts};
 use faultline_lab_kit::descriptor::Numbers;
-use faultline_lab_kit::live::{LiveRun, finite_counts, live_counts};
-use faultline_lab_kit::sim::client_stats::ClientStats;
-use faultline_lab_kit::sim::live_params::{config_at, phases};
+use faultline_lab_kit::scenario::live_params::{config_at, phases};
 
 use super::analysis::Analysis;
 use super::latency::Waits;

@@ -2,9 +2,9 @@
 //!
 //! The model has a formula for plain quorums. Any other setting, such as message loss, is measured in a long run.
 
-use faultline_lab_kit::live::standing_faults;
+use faultline_lab_kit::scenario::standing_faults::standing_faults;
+use faultline_lab_kit::scenario::{Scenario, SimConfig};
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_lab_kit::sim::scenario::{Scenario, SimConfig};
 use faultline_model::protocols::leaderless::quorum_round::QuorumRound;
 use faultline_model::protocols::leaderless::{Distances, Repair};
 use faultline_model::sim::closed_loop::play_timed;

@@ -1,7 +1,8 @@
 //! The quorum lab's figures in sentences: for its report, its tabs and its goals.
 
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::tabs::strings;
 use faultline_lab_kit::goals::ConditionText;
-use faultline_lab_kit::sim::{Experiment, strings};
 use faultline_model::protocols::leaderless::wars::{Evaluated, Published, Quantile, published};
 use faultline_model::protocols::quorum_system::formulas::min_overlap;
 use faultline_model::sim::latency::Latency;

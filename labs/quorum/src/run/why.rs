@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::live_facts;
+use faultline_lab_kit::cluster::live_facts;
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Case, Explained, Remedy, Rerun, conflicts};
 use faultline_model::analysis::explain::{Anomaly, AnomalyKind, Fact, RunFacts};
 use faultline_model::protocols::leaderless::Repair;

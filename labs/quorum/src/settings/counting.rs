@@ -1,7 +1,7 @@
 //! How the lab counts a quorum: by replicas, by votes or as sets, and the settings that depend on that.
 
+use faultline_lab_kit::scenario::live_params::live_setting;
 use faultline_lab_kit::settings::setting::{Control, SettingValue, SliderSetting};
-use faultline_lab_kit::sim::live_params::live_setting;
 use faultline_model::protocols::quorum_system::{NOTATION_CHARS_MAX, Quorum, QuorumSystem, first, letters};
 use faultline_model::sim::scenario::{Action, parse_steps};
 use faultline_platform::query::QueryParams;

@@ -4,14 +4,14 @@ pub mod counting;
 pub mod distance;
 mod round_trips;
 
-use faultline_lab_kit::live::with_standing_faults;
+use faultline_lab_kit::scenario::live_params;
+use faultline_lab_kit::scenario::standing_faults::with_standing_faults;
+use faultline_lab_kit::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::settings::setting::Timing;
 use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
     Setting, SettingValue, SliderSetting, TextSetting, row, state_row,
 };
-use faultline_lab_kit::sim::live_params;
-use faultline_lab_kit::sim::scenario::{self, Scenario, SimConfig};
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair};
 use faultline_model::protocols::quorum_system::RoundTrips;

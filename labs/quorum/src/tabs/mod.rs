@@ -9,6 +9,9 @@ mod theory_figures;
 
 use std::rc::Rc;
 
+use faultline_lab_kit::cluster::tabs::counterexample::goal::shorter_run;
+use faultline_lab_kit::cluster::tabs::counterexample::{SearchRequest, search, searchable_verdicts};
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::frame::tabs::{TabSet, goal_section, section};
 use faultline_lab_kit::goals::Condition;
@@ -17,9 +20,6 @@ use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::real_system::named_configs::{RIAK, RIAK_STRICT, TEXTBOOK_LEADERLESS, named_configs_panel};
 use faultline_lab_kit::real_system::tab::{real_system_section, simulated_recording};
 use faultline_lab_kit::sections::theory::folded;
-use faultline_lab_kit::sim::counterexample::goal::shorter_run;
-use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use faultline_lab_kit::sim::page::SimPage;
 use faultline_model::protocols::leaderless::wars::Evaluated;
 use faultline_model::sim::history::Command;
 use faultline_model::units::tick::Tick;
@@ -41,7 +41,7 @@ use super::view::controls::{network, replication};
 lazy_view! { static SEARCH: SearchRequest<QuorumConfig> = quorum_search::quorum_search(search_view); }
 
 /// Renders the collapsible verdicts, with counterexample search.
-pub fn guarantees(page: &SimPage<QuorumConfig>) -> Html {
+pub fn guarantees(page: &ClusterTabProps<QuorumConfig>) -> Html {
     searchable_verdicts(page, &SEARCH)
 }
 
@@ -87,13 +87,13 @@ static TABS: TabSet<QuorumTabProps> = TabSet {
 };
 
 /// Renders the tabs.
-pub fn render_tabs(page: &SimPage<QuorumConfig>) -> Html {
+pub fn render_tabs(page: &ClusterTabProps<QuorumConfig>) -> Html {
     html! { <><div>{ for simulated_recording(page) }</div><Tabs page={page.clone()} /></> }
 }
 
 #[derive(Properties)]
 struct TabsProps {
-    page: SimPage<QuorumConfig>,
+    page: ClusterTabProps<QuorumConfig>,
 }
 
 /// Never equal, because the tabs follow the playhead.
@@ -106,7 +106,7 @@ impl PartialEq for TabsProps {
 /// Inputs of the tabs.
 #[derive(Clone)]
 struct QuorumTabProps {
-    page: SimPage<QuorumConfig>,
+    page: ClusterTabProps<QuorumConfig>,
     exact: Rc<ClosedForm>,
     sampled: Option<Rc<Evaluated>>,
     /// Whether `sampled` belongs to the current settings.
@@ -177,7 +177,7 @@ fn quorum_condition(props: &QuorumTabProps, name: &str, value: &str) -> Option<C
 }
 
 /// Renders the action menu for the playhead.
-pub fn action_menu(page: &SimPage<QuorumConfig>) -> Html {
+pub fn action_menu(page: &ClusterTabProps<QuorumConfig>) -> Html {
     let key = parse_builtin("x");
     let buttons = [
         ClientOpButton { label: "Write x", key, action: None },

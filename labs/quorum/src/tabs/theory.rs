@@ -1,9 +1,9 @@
 //! The quorum lab's Theory tab: why quorums overlap, how often a read is stale, and what a larger quorum costs.
 
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
 use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::sections::last_result::LastResult;
 use faultline_lab_kit::sections::theory::{Chapter, bar, chapters, figure_width, main_idea};
-use faultline_lab_kit::sim::page::SimPage;
 use faultline_model::protocols::leaderless::wars::{Evaluated, Samples};
 use faultline_model::protocols::quorum_system::formulas::is_overlapping;
 use faultline_model::sim::latency::Latency;
@@ -90,7 +90,7 @@ fn sample(config: &QuorumConfig) -> Sample {
 }
 
 /// Renders the chapters. Sampling takes a few frames, so a closed tab has none.
-pub fn theory(page: &SimPage<QuorumConfig>) -> Html {
+pub fn theory(page: &ClusterTabProps<QuorumConfig>) -> Html {
     if !page.layout.is_open(Tab::Theory) {
         return placeholder();
     }

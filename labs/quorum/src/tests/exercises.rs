@@ -4,15 +4,15 @@ use faultline_lab_kit::page_state::PageState;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::live::Probe;
 use faultline_lab_tests::outcomes::guide;
-use faultline_lab_tests::page::{Page, offered_values, open};
+use faultline_lab_tests::page::{RenderedPage, offered_values, open};
 use faultline_model::units::tick::Tick;
 use faultline_platform::{content, embed};
 use faultline_viz::cluster::actions::UserActionKind;
 
 use crate::QuorumConfig;
 
-fn quorum_page(query: &str) -> Page {
-    Page::new(&open::<QuorumConfig>(query))
+fn quorum_page(query: &str) -> RenderedPage {
+    RenderedPage::new(&open::<QuorumConfig>(query))
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn slide(state: &PageState<QuorumConfig>, key: &'static str, value: &str) -> Pag
 
 #[test]
 fn the_quorum_rule_leaves_out_writes_made_under_earlier_sizes() {
-    let rule = |query| Page::new(&open::<QuorumConfig>(query)).text_of(&["quorum-rule"]);
+    let rule = |query| RenderedPage::new(&open::<QuorumConfig>(query)).text_of(&["quorum-rule"]);
     assert!(rule("live=200ms&w=3&r=1&do=").contains("every completed write"));
     assert!(rule("live=200ms&w=1&r=1&do=&set=150ms+w=3").contains("every new write"));
 }
@@ -73,9 +73,9 @@ fn every_slider_position_is_an_attempt_that_resets_the_one_before() {
 
 #[test]
 fn the_sliders_work_from_the_first_screen_and_the_rule_waits_for_its_step() {
-    let shows_rule = |state: &PageState<QuorumConfig>| Page::new(state).is_shown("working");
+    let shows_rule = |state: &PageState<QuorumConfig>| RenderedPage::new(state).is_shown("working");
     let first = open::<QuorumConfig>("");
-    assert!(["n", "w", "r"].iter().all(|key| Page::new(&first).has_control(key)));
+    assert!(["n", "w", "r"].iter().all(|key| RenderedPage::new(&first).has_control(key)));
     assert!(!shows_rule(&slide(&first, "r", "2")));
     for step in 1..=6 {
         let state = open::<QuorumConfig>(&format!("step={step}"));

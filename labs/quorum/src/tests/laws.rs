@@ -1,7 +1,7 @@
 //! Laws that hold at any setting of the lab.
 
+use faultline_lab_kit::scenario::live_params::config_at;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::config_at;
 use faultline_lab_tests::laws::case::{Case, each, numbers};
 use faultline_lab_tests::laws::cluster::{self, Cluster, has_skew, has_stale_read};
 use faultline_lab_tests::laws::reachability::neighbours;

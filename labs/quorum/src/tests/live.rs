@@ -1,8 +1,8 @@
 //! The lab's live run.
 
-use faultline_lab_kit::live::unaided::unaided_counts;
+use faultline_lab_kit::cluster::live::unaided::unaided_counts;
 use faultline_lab_kit::page_state::{Action, scene};
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_lab_tests::page::open;
 use faultline_model::units::tick::Tick;
 use faultline_viz::playback::Place;

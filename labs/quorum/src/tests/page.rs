@@ -5,7 +5,7 @@ use faultline_lab_tests::descriptions::{assert_has, figure, page};
 use faultline_lab_tests::instants::{bubbles_of_step, prediction};
 use faultline_lab_tests::number_fields::check_bare_fraction;
 use faultline_lab_tests::one_picture::{check_drawn, check_one_picture};
-use faultline_lab_tests::page::{Page, open, press};
+use faultline_lab_tests::page::{RenderedPage, open, press};
 use faultline_lab_tests::texts::check_shown;
 use faultline_platform::content;
 use faultline_viz::cluster::instant::UNKNOWN;
@@ -69,14 +69,14 @@ fn the_quorum_story_and_every_live_challenge_have_the_row() {
     let live = exercises.listed().iter().filter(|challenge| challenge.scene.query.contains("live="));
     for opening in steps.chain(live.map(Move::OpenChallenge)).chain([Move::Play]) {
         let state = press(&open::<QuorumConfig>(""), opening);
-        assert!(Page::new(&state).has_class("replica-row"), "{}", state.to_query());
+        assert!(RenderedPage::new(&state).has_class("replica-row"), "{}", state.to_query());
     }
 }
 
 #[test]
 fn an_example_of_strict_quorums_is_not_claimed_for_sloppy_ones() {
     let has_claim = |more: &str| {
-        let page = Page::at::<QuorumConfig>(&format!("live=on&n=4&w=4&r=1{more}"));
+        let page = RenderedPage::at::<QuorumConfig>(&format!("live=on&n=4&w=4&r=1{more}"));
         page.shows(&["more-controls"], "a single crash stops every write")
     };
     assert_eq!(["", "&hints=on&sloppy=on"].map(has_claim), [true, false]);
@@ -118,7 +118,7 @@ fn a_scripted_result_stays_until_that_clients_next_request() {
     let is_marked = |more: &str| {
         let steps = "0 write c0 r0 x=1;20 partition r0 r1 | r2;21 write c0 r0 x=2;40 read c1 r2 x";
         let query = faultline_platform::query::encode_query(&format!("r=1&lat=2ms&at=60ms&do={steps};{more}"));
-        Page::new(&open::<QuorumConfig>(&query)).text_of(&["pictures"]).contains("stale read")
+        RenderedPage::new(&open::<QuorumConfig>(&query)).text_of(&["pictures"]).contains("stale read")
     };
     assert_eq!(
         ["60 heal", "60 crash r1", "55 write c0 r0 x=3", "59.5 read c1 r0 x"].map(is_marked),

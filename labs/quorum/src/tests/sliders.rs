@@ -1,13 +1,13 @@
 //! The sliders in Play: their read-outs, and the new run that each of them starts.
 
+use faultline_lab_kit::cluster::{ClusterLab, OpStatus, UserActionKind};
 use faultline_lab_kit::descriptor::LabSpec;
-use faultline_lab_kit::live::{LiveRun, OpStatus, UserActionKind};
 use faultline_lab_kit::page_state::{Move, PageState};
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Explained, explain_query};
 use faultline_lab_tests::live::{LiveControls, Probe};
-use faultline_lab_tests::page::{Page, open, press};
+use faultline_lab_tests::page::{RenderedPage, open, press};
 use faultline_model::sim::scenario::parse_steps;
 use faultline_model::units::prng::{between, pick, stream};
 use faultline_model::units::tick::Tick;
@@ -74,7 +74,7 @@ fn the_prices_agree_with_an_independent_simulation() {
             Some(percent) => assert!(is_near("Stale read share: ", percent), "{query}: {report}"),
             None => assert!(report.contains("Stale read share: never"), "{query}: {report}"),
         }
-        let description = Page::at::<QuorumConfig>(&query).description();
+        let description = RenderedPage::at::<QuorumConfig>(&query).description();
         assert!(description.contains(&format!("Both quorums survive {crashes}.")), "{query}: {description}");
     }
 }
@@ -101,7 +101,7 @@ fn without_a_fault_no_read_is_stale_while_the_screen_says_that_the_quorums_overl
 
         // Rendering costs far more than a run.
         if between(&mut rng, 0, 15) == 0 {
-            let page = Page::new(&state);
+            let page = RenderedPage::new(&state);
             assert_eq!(page.visible_text("lab-result").contains("R + W > N"), r + w > n, "{query}");
             assert_eq!(page.spoken_text("lab-result").contains("No read is stale"), r + w > n, "{query}");
         }
@@ -130,9 +130,11 @@ fn a_slider_keeps_the_last_saved_value_and_the_faults_and_undo_returns_to_the_ol
 
     let slid = slide(&state, 300, "r", 2);
     assert_eq!(slid.to_query(), "live=0s&distance=5ms..45ms&w=1&initial=4&seed=6653&do=0+crash+r1;0+partition+c0+|+r2");
-    assert!(Page::new(&slid).description().contains("A and C hold 4. B is down, and holds 4."));
+    assert!(RenderedPage::new(&slid).description().contains("A and C hold 4. B is down, and holds 4."));
     assert!(
-        Page::new(&slid).visible_text("stage-caption").contains("Every replica starts with the last saved value, 4.")
+        RenderedPage::new(&slid)
+            .visible_text("stage-caption")
+            .contains("Every replica starts with the last saved value, 4.")
     );
 
     let shrunk = slide(&slid, 10, "n", 2);
@@ -142,8 +144,9 @@ fn a_slider_keeps_the_last_saved_value_and_the_faults_and_undo_returns_to_the_ol
 
 #[test]
 fn the_read_outs_follow_the_faults() {
-    let result =
-        |query: &str| Page::at::<QuorumConfig>(&encode_query(&format!("distance=5ms..45ms&{query}"))).description();
+    let result = |query: &str| {
+        RenderedPage::at::<QuorumConfig>(&encode_query(&format!("distance=5ms..45ms&{query}"))).description()
+    };
     assert!(result("w=1&r=1&do=0 crash r0").contains("Ana waits 62 ms on average."));
     assert!(result("w=1&r=1&do=0 crash r0").contains("Both quorums survive 1 more crash."));
     assert!(result("w=3&r=1&do=0 crash r0").contains("Ana times out."));
@@ -174,7 +177,7 @@ fn a_released_link_keeps_its_timed_changes_and_says_when_they_came_too_late() {
     let state = open::<QuorumConfig>(query);
     assert!(slide(&state, 190, "r", 4).to_query().contains("190.1ms+r=4"));
 
-    let notice = Page::new(&state).visible_text("why-notice");
+    let notice = RenderedPage::new(&state).visible_text("why-notice");
     assert!(notice.contains("That round began under the earlier settings."), "{notice}");
     let explanation = explain_query::<QuorumConfig>(query).remove(0);
     assert!(explanation.rule.is_some_and(|rule| rule.starts_with("You changed the quorums")));
@@ -183,6 +186,6 @@ fn a_released_link_keeps_its_timed_changes_and_says_when_they_came_too_late() {
 
 #[test]
 fn no_caption_answers_the_question_about_a_timeout() {
-    let caption = Page::at::<QuorumConfig>("challenge=failed-write-surfaces").visible_text("stage-caption");
+    let caption = RenderedPage::at::<QuorumConfig>("challenge=failed-write-surfaces").visible_text("stage-caption");
     assert!(caption.ends_with("so Ana’s write timed out."), "{caption}");
 }

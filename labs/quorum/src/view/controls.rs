@@ -1,8 +1,8 @@
 //! The quorum lab's groups of controls: quorum sizes, replication and the network.
 
+use faultline_lab_kit::cluster::ClusterLab;
 use faultline_lab_kit::controls::lockable::lockable;
 use faultline_lab_kit::controls::{Controls, fields};
-use faultline_lab_kit::live::LiveWords;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Mode, Phase};
 use faultline_model::protocols::quorum_system::formulas::is_overlapping;

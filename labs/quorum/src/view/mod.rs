@@ -4,7 +4,7 @@ pub mod controls;
 pub mod play;
 
 use faultline_lab_kit::clip::RunClip;
-use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::cluster::page::{ClusterRest, ClusterSpec, SharedRest};
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::settings::setting::Config;

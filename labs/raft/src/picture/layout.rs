@@ -2,7 +2,7 @@
 
 use std::f64::consts::TAU;
 
-use faultline_lab_kit::live::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
+use faultline_lab_kit::cluster::{Bubble, ClientSlot, ClusterLayout, Participant, Rect};
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::Anchor;
 use faultline_viz::cluster::layout::straight;

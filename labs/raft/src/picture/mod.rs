@@ -4,7 +4,7 @@ pub mod description;
 pub mod layout;
 pub mod overlay;
 
-use faultline_lab_kit::live::{ClusterLayout, LivePicture, LiveViewModel};
+use faultline_lab_kit::cluster::{ClusterLayout, ClusterPicture, RunViewModel};
 use faultline_model::sim::scenario::{Action, Links, Step};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
@@ -15,10 +15,10 @@ use yew::Html;
 use self::layout::cluster_layout;
 use super::settings::RaftConfig;
 
-impl LivePicture for RaftConfig {
+impl ClusterPicture for RaftConfig {
     const IS_TALL: bool = true;
 
-    fn layout(&self, model: &LiveViewModel, _: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
+    fn layout(&self, model: &RunViewModel, _: usize, at: Tick, is_narrow: bool) -> ClusterLayout {
         let panel = &model.panels[0];
         // A client's bubble is about its latest request, which may have gone to an earlier leader.
         let route = |client: u8| Some((client, panel.server_asked_by(client, at).or(panel.leader.at(at).copied())?));

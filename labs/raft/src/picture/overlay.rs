@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::Rect;
+use faultline_lab_kit::cluster::Rect;
 use faultline_ui::memo::memo;
 use faultline_viz::cluster::canvas::OverlayContext;
 use faultline_viz::shapes::{Point, coord, rect, text};

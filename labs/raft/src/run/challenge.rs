@@ -1,9 +1,9 @@
 //! Evaluation of the Raft lab's challenge conditions.
 
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
 use faultline_lab_kit::goals::values::one_of;
 use faultline_lab_kit::goals::{Condition, Table};
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::Experiment;
 use faultline_model::protocols::raft::SafetyRules;
 
 use super::ElectionStats;

@@ -1,6 +1,6 @@
 //! The elections of a live run, as the events at which Play pauses, and how the timers affect them.
 
-use faultline_lab_kit::live::server_list;
+use faultline_lab_kit::cluster::server_list;
 use faultline_lab_kit::why::Milestone;
 use faultline_model::protocols::raft::{InitialLogs, Raft};
 use faultline_model::sim::closed_loop::{Phase, Round, play};
@@ -137,9 +137,9 @@ fn from_empty_logs(config: &RaftConfig, seed: u64, until: Tick) -> ClusterHistor
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::LiveRun;
+    use faultline_lab_kit::cluster::ClusterLab;
     use faultline_lab_kit::page_state::scene;
-    use faultline_lab_kit::sim::live_params::phases;
+    use faultline_lab_kit::scenario::live_params::phases;
     use faultline_platform::content::exercises;
 
     use super::*;

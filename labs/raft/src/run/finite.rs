@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::clip::RunClip;
+use faultline_lab_kit::cluster::finite::FiniteRun;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
+use faultline_lab_kit::cluster::finite::system::System;
 use faultline_lab_kit::descriptor::StaticViewProps;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::Experiment;
-use faultline_lab_kit::sim::finite::FiniteRun;
-use faultline_lab_kit::sim::system::System;
 use faultline_lab_kit::why::Explained;
 use faultline_model::sim::trace::Recording;
 use faultline_model::sim::world::run_watched;

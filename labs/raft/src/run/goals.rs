@@ -1,6 +1,6 @@
 //! The goals of the Raft lab's live run.
 
-use faultline_lab_kit::live::{ClientResult, Counter, GoalContext, GoalStep, OpStatus};
+use faultline_lab_kit::cluster::{ClientResult, Counter, GoalContext, GoalStep, OpStatus};
 use faultline_model::units::tick::Tick;
 
 use crate::settings::RULES;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{LiveViewModel, ServerView, TimeSeries};
+use faultline_lab_kit::cluster::{RunViewModel, ServerView, TimeSeries};
 use faultline_model::protocols::raft::{Note, Raft, Replica, Role};
 use faultline_model::sim::history::Operation;
 use faultline_model::sim::trace::{EventKind, Trace};
@@ -127,7 +127,7 @@ impl ClusterHistory {
     }
 
     /// Returns the history that a view model of this lab carries.
-    pub fn of(model: &LiveViewModel) -> Option<&ClusterHistory> {
+    pub fn of(model: &RunViewModel) -> Option<&ClusterHistory> {
         model.panels.first()?.lab_data.get::<Rc<ClusterHistory>>().map(Rc::as_ref)
     }
 

@@ -4,9 +4,9 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    Band, ClientHistory, Counter, LiveRun, LiveStrings, LiveViewModel, LiveWords, MessageGlyph, Notation, Panel,
-    READ_WRITE_GUARANTEES, REFUSED, client_history, explain_from_facts, leader_workload, message_hops, with_clients,
+use faultline_lab_kit::cluster::{
+    Band, ClientHistory, ClusterLab, Counter, LiveStrings, MessageGlyph, Notation, Panel, READ_WRITE_GUARANTEES,
+    REFUSED, RunViewModel, client_history, explain_from_facts, leader_workload, message_hops, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::analysis::leadership::leadership_intervals_in;
@@ -33,10 +33,10 @@ const PAUSE: Tick = Tick::from_millis(18);
 /// The row of the history chart that shows the leaders.
 const LEADER_ROW: u8 = 2;
 
-impl LiveRun for RaftConfig {
+impl ClusterLab for RaftConfig {
     const COUNTERS: &'static [Counter] = super::goals::COUNTERS;
 
-    fn simulate(phases: &[(Tick, Self)], until: Tick) -> LiveViewModel {
+    fn simulate(phases: &[(Tick, Self)], until: Tick) -> RunViewModel {
         let config = &phases[0].1;
         let phase = |from, current: &Self, pause| {
             // The size of the cluster cannot change during a run.
@@ -61,9 +61,7 @@ impl LiveRun for RaftConfig {
         let facts = Rc::new(RunFacts::from_live(trace.clone(), &phases, elections));
         view_model(trace, facts, Rc::new(history))
     }
-}
 
-impl LiveWords for RaftConfig {
     const STRINGS: &'static LiveStrings = &LiveStrings {
         rows: &["Ana", "Ben", "Leader", "You"],
         label: "The servers and their logs",
@@ -90,7 +88,7 @@ impl LiveWords for RaftConfig {
         (format!("From the next request on, {effect}"), format!("{sign} {label}"))
     }
 
-    fn report_details(&self, model: &LiveViewModel, now: Tick) -> String {
+    fn report_details(&self, model: &RunViewModel, now: Tick) -> String {
         server_report(self, model, now)
     }
 }
@@ -152,7 +150,7 @@ fn workload(config: &RaftConfig, pause: Tick) -> Round {
     round
 }
 
-fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHistory>) -> LiveViewModel {
+fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHistory>) -> RunViewModel {
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, &REFUSED);
 
     // A live run shows the heartbeats, which reset the election timers.
@@ -171,13 +169,13 @@ fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHi
         ..Panel::default()
     };
     let bands = leader_bands(&trace);
-    LiveViewModel {
+    RunViewModel {
         results,
         bands,
         explain: explain_from_facts(facts, Names::LETTERS, ops, move |result| {
             narration::success(result, &trace.operations[result.op], &history)
         }),
-        ..LiveViewModel::new(vec![panel], Vec::new(), vec![recording])
+        ..RunViewModel::new(vec![panel], Vec::new(), vec![recording])
     }
 }
 
@@ -203,7 +201,7 @@ fn leader_bands(trace: &Trace<Raft>) -> Vec<Band> {
 }
 
 /// Returns the servers' part of a live run's report: the narration, and each server's log at `until`.
-fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> String {
+fn server_report(config: &RaftConfig, model: &RunViewModel, until: Tick) -> String {
     let narration = &model.panels[0].narration;
     let mut text = "Servers:\n".to_owned();
     for (at, sentence) in narration.times().filter_map(|at| narration.entry_at(at)).filter(|(_, text)| !text.is_empty())
@@ -226,10 +224,10 @@ fn server_report(config: &RaftConfig, model: &LiveViewModel, until: Tick) -> Str
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::{LivePicture, Participant};
+    use faultline_lab_kit::cluster::{ClusterPicture, Participant};
+    use faultline_lab_kit::scenario::SimConfig;
+    use faultline_lab_kit::scenario::live_params::phases;
     use faultline_lab_kit::settings::setting::Config;
-    use faultline_lab_kit::sim::live_params::phases;
-    use faultline_lab_kit::sim::scenario::SimConfig;
     use faultline_lab_tests::run_cache::check_run_cache;
 
     use super::*;

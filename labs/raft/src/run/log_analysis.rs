@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use faultline_lab_kit::live::server_list;
+use faultline_lab_kit::cluster::server_list;
 use faultline_model::protocols::raft::{EntryOutlook, ImpossibleLogs, InitialLogs, SafetyRules};
 use faultline_platform::format::join_words;
 

@@ -12,7 +12,7 @@ pub mod narration;
 mod timeouts;
 mod why;
 
-use faultline_lab_kit::sim::Experiment;
+use faultline_lab_kit::cluster::finite::experiment::Experiment;
 use faultline_model::analysis::checks::{Property, one_leader};
 use faultline_model::analysis::counterexample::{DeepSearch, Scope, SearchSpec};
 use faultline_model::analysis::leadership::{leadership_intervals, without_able_leader};

@@ -1,6 +1,6 @@
 //! Puts a Raft run into words: captions for elections and log repair, labels for roles, and each client's result.
 
-use faultline_lab_kit::live::{CompletedOp, Participant, TimeSeries, participant_name, server_list};
+use faultline_lab_kit::cluster::{CompletedOp, Participant, TimeSeries, participant_name, server_list};
 use faultline_model::protocols::raft::{Note, Raft, VoteRejection};
 use faultline_model::sim::history::Operation;
 use faultline_model::sim::trace::{EventKind, Trace};
@@ -210,7 +210,7 @@ pub fn success(result: &CompletedOp, operation: &Operation, history: &ClusterHis
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::live::live_report;
+    use faultline_lab_kit::cluster::live_report;
     use faultline_lab_kit::page_state::scene;
 
     use super::*;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{LiveViewModel, live_facts};
+use faultline_lab_kit::cluster::{RunViewModel, live_facts};
+use faultline_lab_kit::scenario::live_params::phases;
 use faultline_lab_kit::settings::setting::Config;
-use faultline_lab_kit::sim::live_params::phases;
 use faultline_lab_kit::why::{Case, Explained, Milestone, Remedy};
 use faultline_model::analysis::explain::{Fact, RunFacts, Shortfall};
 
@@ -19,7 +19,7 @@ impl Explained for RaftConfig {
         live_facts(self).unwrap_or_else(|| vec![Rc::new(RunFacts::from_scenario(&self.protocol(), &self.setup()))])
     }
 
-    fn milestones(model: &LiveViewModel) -> Vec<Milestone> {
+    fn milestones(model: &RunViewModel) -> Vec<Milestone> {
         ClusterHistory::of(model).map(elections::milestones).unwrap_or_default()
     }
 

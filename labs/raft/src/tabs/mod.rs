@@ -3,6 +3,8 @@
 mod theory;
 mod trials;
 
+use faultline_lab_kit::cluster::tabs::counterexample::{SearchRequest, search, searchable_verdicts};
+use faultline_lab_kit::cluster::tabs::props::ClusterTabProps;
 use faultline_lab_kit::controls::advanced::{ADVANCED, advanced};
 use faultline_lab_kit::controls::fields;
 use faultline_lab_kit::frame::tabs::{TabSet, section};
@@ -10,8 +12,6 @@ use faultline_lab_kit::layout::Tab;
 use faultline_lab_kit::real_system::named_configs::{BASIC_RAFT, ETCD, named_configs_panel};
 use faultline_lab_kit::real_system::tab::{real_system_section, simulated_recording};
 use faultline_lab_kit::sections::theory::MAIN_IDEA;
-use faultline_lab_kit::sim::counterexample::{SearchRequest, search, searchable_verdicts};
-use faultline_lab_kit::sim::page::SimPage;
 use faultline_model::protocols::raft::Role;
 use faultline_model::protocols::raft::election::kth_answer;
 use faultline_model::sim::history::Command;
@@ -32,7 +32,7 @@ use super::settings::RaftConfig;
 use super::view::play::has_play_controls;
 use super::{run, strings};
 
-type RaftPage = SimPage<RaftConfig>;
+type RaftPage = ClusterTabProps<RaftConfig>;
 
 lazy_view! { static SEARCH: SearchRequest<RaftConfig> = raft_search::raft_search(render_search); }
 

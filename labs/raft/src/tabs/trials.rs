@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_jobs::tasks::RaftRuns;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_lab_kit::sim::scenario::SimConfig;
+use faultline_lab_kit::scenario::SimConfig;
 use faultline_model::protocols::raft::trials::{N_RUNS, Trials, steps};
 use faultline_model::statistics::confidence::Proportion;
 use faultline_platform::format::percent_number;

@@ -1,6 +1,6 @@
 //! The lab's story, questions and goals, played through the reducer.
 
-use faultline_lab_tests::page::Page;
+use faultline_lab_tests::page::RenderedPage;
 
 use crate::RaftConfig;
 
@@ -8,7 +8,7 @@ use crate::RaftConfig;
 fn a_crash_says_if_a_switched_rule_did_not_apply_yet() {
     let caption = |rule: &str, until: &str, steps: &str| {
         let run = format!("live={until}ms&prevote=on&beat=8ms&wait=20ms&spread=16ms&lat=4ms&do={steps}");
-        Page::at::<RaftConfig>(&format!("challenge=lose-committed-entry&{run}&set=164ms+{rule}=off"))
+        RenderedPage::at::<RaftConfig>(&format!("challenge=lose-committed-entry&{run}&set=164ms+{rule}=off"))
             .text_of(&["stage-caption"])
     };
     for rule in ["majority", "newest", "own", "first", "match", "log", "vote"] {

@@ -2,7 +2,7 @@
 
 use faultline_lab_tests::descriptions::{assert_has, page};
 use faultline_lab_tests::one_picture::check_one_picture;
-use faultline_lab_tests::page::{Page, open};
+use faultline_lab_tests::page::{RenderedPage, open};
 
 use crate::RaftConfig;
 
@@ -17,7 +17,7 @@ fn leaders_logs_and_beliefs_are_described() {
 
 #[test]
 fn trials_wait_for_their_tab() {
-    let raft = Page::new(&open::<RaftConfig>("seed=1")).text_of(&["trials-said"]);
+    let raft = RenderedPage::new(&open::<RaftConfig>("seed=1")).text_of(&["trials-said"]);
     assert!(!raft.is_empty() && !raft.contains("lost"), "{raft}");
 }
 

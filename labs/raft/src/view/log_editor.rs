@@ -4,7 +4,7 @@
 use faultline_lab_kit::controls::field;
 use faultline_lab_kit::layout::room::CANVAS_ID;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_lab_kit::sim::live_params::initial_config;
+use faultline_lab_kit::scenario::live_params::initial_config;
 use faultline_model::protocols::raft::{ImpossibleLogs, InitialLogs, LogPosition};
 use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::units::tick::Tick;

@@ -4,7 +4,7 @@ mod controls;
 mod log_editor;
 pub mod play;
 
-use faultline_lab_kit::cluster_page::{ClusterRest, ClusterSpec, SharedRest};
+use faultline_lab_kit::cluster::page::{ClusterRest, ClusterSpec, SharedRest};
 use faultline_lab_kit::lazy_rest;
 use faultline_lab_kit::why::render_why;
 

@@ -1,12 +1,12 @@
 //! The controls that load with the lab's rest: those of Play, and the log editor.
 
-use faultline_lab_kit::cluster_page::leader_button;
+use faultline_lab_kit::cluster::page::leader_button;
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::read_out::{Glyph, ReadOut, trade_off};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::page_state::{Action, Mode};
+use faultline_lab_kit::scenario::Scenario;
 use faultline_lab_kit::sections::last_result::LastResult;
-use faultline_lab_kit::sim::scenario::Scenario;
 use faultline_lab_kit::why::Explained;
 use faultline_model::protocols::raft::InitialLogs;
 use faultline_model::units::tick::Tick;

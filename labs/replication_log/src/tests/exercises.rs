@@ -1,7 +1,7 @@
 //! The lab's story, questions and goals, played through the reducer.
 
 use faultline_lab_kit::page_state::{Move, scene};
-use faultline_lab_tests::page::{Page, open, press};
+use faultline_lab_tests::page::{RenderedPage, open, press};
 use faultline_platform::content;
 
 use crate::LogConfig;
@@ -10,7 +10,7 @@ use crate::LogConfig;
 fn the_last_goal_of_a_story_shows_its_solution() {
     let story = &content::exercises("replication_log").story;
     let (last, start) = (&story[story.len() - 1], press(&open::<LogConfig>(""), Move::OpenStep(story.len() - 1)));
-    assert!(Page::new(&start).text_of(&["moves"]).contains("Show me"));
+    assert!(RenderedPage::new(&start).text_of(&["moves"]).contains("Show me"));
     let shown = press(&start, Move::ShowSolution);
     assert_eq!(shown.mode().goal(), Some(last));
     assert!(*shown.scene() == scene::parse::<LogConfig>(last.solution.as_ref().expect("a solution")));

@@ -7,7 +7,7 @@ use faultline_model::partitioning::store::{Client, Epoch, Status};
 use faultline_model::units::ids::OpId;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind};
 use faultline_viz::cluster::history_chart::HistoryChart;
-use faultline_viz::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
+use faultline_viz::cluster::view_model::{ClientResult, OpStatus, RunViewModel};
 use faultline_viz::playback::{PlaySegment, Playhead};
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn history(playable: &Playable, playhead: &Playhead, why: &Why) -> Html {
     let now = why.held_at.unwrap_or(at);
     let n_requests = playable.requests_until(now).len();
     let marks = (n_requests.saturating_sub(MARKS_MAX)..n_requests).filter_map(|index| mark(playable, index));
-    let model = Rc::new(LiveViewModel::new(Vec::new(), marks.collect(), Vec::new()));
+    let model = Rc::new(RunViewModel::new(Vec::new(), marks.collect(), Vec::new()));
     let actions = Rc::new(playable.epochs_until(now).iter().filter_map(press).collect());
 
     let chart = HistoryChart {
@@ -49,7 +49,7 @@ pub fn history(playable: &Playable, playhead: &Playhead, why: &Why) -> Html {
     html! { <div class="store-history">{ chart.view(&on_select) }</div> }
 }
 
-fn on_select(model: Rc<LiveViewModel>, playhead: Playhead, why: &Why) -> Callback<usize> {
+fn on_select(model: Rc<RunViewModel>, playhead: Playhead, why: &Why) -> Callback<usize> {
     let on_ask = why.on_ask.clone();
     Callback::from(move |index: usize| {
         let Some(&ClientResult { invoked, returned, origin, .. }) = model.results.get(index) else { return };

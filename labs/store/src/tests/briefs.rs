@@ -1,7 +1,7 @@
 //! The store lab's briefs: no verdict before a test, and no win without a reason.
 
 use faultline_lab_kit::page_state::PageState;
-use faultline_lab_tests::page::{Page, open, set};
+use faultline_lab_tests::page::{RenderedPage, open, set};
 
 use crate::StoreConfig;
 
@@ -16,7 +16,7 @@ fn a_brief_shows_its_verdicts_only_while_its_design_is_the_tested_one() {
         ("drawer", "of 360 positions"),
     ];
     let shown = |state: &PageState<StoreConfig>| {
-        let page = Page::new(state);
+        let page = RenderedPage::new(state);
         verdicts.map(|(class, text)| page.shows(&[class], text))
     };
     let start = open::<StoreConfig>("challenge=payment-ledger");
@@ -31,7 +31,7 @@ fn a_brief_shows_its_verdicts_only_while_its_design_is_the_tested_one() {
 fn only_the_conflicting_requirements_win_the_impossible_brief() {
     let wins = |id: &str, answer| {
         let start = open::<StoreConfig>(&format!("challenge={id}"));
-        Page::new(&set(&start, "test", answer)).has_class("takeaway")
+        RenderedPage::new(&set(&start, "test", answer)).has_class("takeaway")
     };
     let answers = ["impossible", "impossible-1", "impossible-2", "impossible-3", "impossible-4"];
     assert_eq!(answers.map(|answer| wins("concert-tickets", answer)), [false, false, true, false, false]);
@@ -41,15 +41,15 @@ fn only_the_conflicting_requirements_win_the_impossible_brief() {
 #[test]
 fn calling_a_possible_brief_impossible_is_marked_as_wrong() {
     let start = open::<StoreConfig>("challenge=price-list");
-    assert!(!Page::new(&start).has_class("wrong"));
-    assert!(Page::new(&set(&start, "test", "impossible")).shows(&["wrong"], "No, it can be done."));
+    assert!(!RenderedPage::new(&start).has_class("wrong"));
+    assert!(RenderedPage::new(&set(&start, "test", "impossible")).shows(&["wrong"], "No, it can be done."));
 }
 
 #[test]
 fn play_opens_with_one_region_and_offers_a_second() {
     let play = open::<StoreConfig>("mode=play");
     assert_eq!(play.scene().size("regions"), 1);
-    assert!(Page::new(&play).has_control("regions"));
+    assert!(RenderedPage::new(&play).has_control("regions"));
 
     // Released links leave the number of regions out.
     assert_eq!(open::<StoreConfig>("scene=default").scene().size("regions"), 2);
@@ -57,7 +57,7 @@ fn play_opens_with_one_region_and_offers_a_second() {
 
 #[test]
 fn the_availability_of_several_regions_says_that_it_ignores_partitions() {
-    let page = Page::at::<StoreConfig>("w=local_quorum&r=local_quorum&cut=eu");
+    let page = RenderedPage::at::<StoreConfig>("w=local_quorum&r=local_quorum&cut=eu");
     assert!(page.shows(&["design-score"], "ignoring partitions"));
     assert!(page.shows(&["level-costs"], "ignoring partitions"));
 }
@@ -66,6 +66,6 @@ fn the_availability_of_several_regions_says_that_it_ignores_partitions() {
 fn a_step_that_is_taken_over_keeps_its_controls() {
     let step = open::<StoreConfig>("step=1");
     let taken_over = set(&step, "n", "2");
-    let controls = |state| ["n", "w", "r"].map(|key| Page::new(state).has_control(key));
+    let controls = |state| ["n", "w", "r"].map(|key| RenderedPage::new(state).has_control(key));
     assert_eq!(controls(&taken_over), controls(&step));
 }

@@ -1,7 +1,7 @@
 //! What the lab's page shows and says for a query.
 
 use faultline_lab_tests::descriptions::{assert_has, page};
-use faultline_lab_tests::page::{Page, open, set};
+use faultline_lab_tests::page::{RenderedPage, open, set};
 use faultline_platform::content;
 
 use crate::StoreConfig;
@@ -31,10 +31,10 @@ fn the_store_says_where_the_key_is_and_what_the_clients_can_do() {
 #[test]
 fn a_brief_reads_out_its_requirements_and_then_its_result() {
     let start = open::<StoreConfig>("challenge=user-accounts");
-    let words = Page::new(&start).spoken_text("words");
+    let words = RenderedPage::new(&start).spoken_text("words");
     assert_has(&words, &["Requirements: ", "No stale reads", "Within 10 ms with any zone down"]);
     assert!(!words.contains("passed"), "{words}");
-    let tested = Page::new(&set(&start, "test", "on"));
+    let tested = RenderedPage::new(&set(&start, "test", "on"));
     assert_has(&tested.spoken_text("words"), &["2 of 3 passed. Failed: Within 10 ms with any zone down."]);
     assert_eq!(tested.spoken_text("size-value"), "1 region. 1 zone. 3 nodes. 1 replica.");
 }

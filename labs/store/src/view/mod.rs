@@ -48,7 +48,7 @@ lazy_rest! { static REST: StoreRest = store_rest(StoreRest { tabs: tabs::render_
 
 /// The page's state, as of the current render.
 #[derive(Clone)]
-struct Page {
+struct StorePageState {
     session: Session<StoreConfig>,
     playhead: Playhead,
     exhibit: Option<Rc<Exhibit>>,
@@ -63,12 +63,12 @@ pub fn StoreLab() -> Html {
     let testing = use_testing(&session, rest.get().map(|rest| rest.run_drills));
     let exhibit = testing.exhibit();
     let (playable, playhead) = use_playback(&session, &exhibit);
-    let page = Page { session: session.clone(), playhead: playhead.clone(), exhibit };
+    let page = StorePageState { session: session.clone(), playhead: playhead.clone(), exhibit };
 
     // Only Play pauses at an anomaly, so only Play needs the explanations at once.
     let loaded = if layout.mode == Mode::Play { rest.require() } else { rest.get() };
     let why = use_why(loaded.map(|rest| rest.why), &session, &layout, &playhead, page.run_on_screen(&playable));
-    let on_press = use_stable_callback(page.handler(Page::press));
+    let on_press = use_stable_callback(page.handler(StorePageState::press));
 
     let epoch = playable.epoch(playhead.at);
     // A drill has its own time, which the scene must not record.
@@ -112,8 +112,8 @@ pub fn StoreLab() -> Html {
     layout.view(&session, why.fill(slots))
 }
 
-impl Page {
-    fn handler<T: 'static>(&self, handle: fn(&Page, T)) -> Callback<T> {
+impl StorePageState {
+    fn handler<T: 'static>(&self, handle: fn(&StorePageState, T)) -> Callback<T> {
         let page = self.clone();
         Callback::from(move |value| handle(&page, value))
     }

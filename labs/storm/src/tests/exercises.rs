@@ -1,7 +1,7 @@
 //! The lab's story, questions and goals, played through the reducer.
 
 use faultline_lab_tests::goals::check_unreached;
-use faultline_lab_tests::page::{Page, open, set};
+use faultline_lab_tests::page::{RenderedPage, open, set};
 
 use crate::StormConfig;
 
@@ -14,7 +14,7 @@ fn a_run_that_misses_the_point_reaches_no_goal() {
 #[test]
 fn a_range_of_short_outages_starts_a_storm() {
     let start = open::<StormConfig>("challenge=storm-shortest-outage");
-    let is_reached = |length| Page::new(&set(&start, "for", length)).has_class("takeaway");
+    let is_reached = |length| RenderedPage::new(&set(&start, "for", length)).has_class("takeaway");
     assert_eq!(["1s", "2s", "3s", "4s", "5s", "6s"].map(is_reached), [true, true, true, true, true, false]);
 }
 

@@ -1,7 +1,7 @@
 //! Presses in a picture, as every lab takes them. The retry storm lab stands for the others.
 
 use faultline_lab_kit::page_state::{Action, HostOptions, Mode, Move, PageState, Phase, PressableConfig};
-use faultline_lab_tests::page::{Page, open, press, press_part};
+use faultline_lab_tests::page::{RenderedPage, open, press, press_part};
 use faultline_model::units::tick::Tick;
 
 use crate::StormConfig;
@@ -15,10 +15,10 @@ fn phase(state: &PageState<StormConfig>) -> Option<Phase> {
 fn a_ring_marks_only_the_awaited_press() {
     let task = open::<StormConfig>("step=4");
     assert_eq!([Press::FallbackOn, Press::Resume].map(|part| task.awaits_press(&part, Tick::ZERO)), [true, false]);
-    let page = Page::new(&task);
+    let page = RenderedPage::new(&task);
     assert_eq!(["pressable", "awaited"].map(|class| page.texts_of_each(class).len()), [2, 1]);
     for query in ["step=4&guess=1", "step=6", "mode=play"] {
-        let page = Page::at::<StormConfig>(query);
+        let page = RenderedPage::at::<StormConfig>(query);
         assert!(page.has_class("pressable") && !page.has_class("awaited"), "{query}");
     }
 }
@@ -55,7 +55,7 @@ fn a_press_in_play_is_in_the_link_and_undo_returns_to_its_moment() {
 fn no_press_is_taken_during_a_question_or_under_a_lock() {
     let host = HostOptions { locked_keys: Some("do".to_owned()), ..HostOptions::default() };
     let questions = ["step=2", "challenge=storm-breaker"].map(open::<StormConfig>);
-    assert!(questions.iter().all(|question| !Page::new(question).has_class("pressable")));
+    assert!(questions.iter().all(|question| !RenderedPage::new(question).has_class("pressable")));
     for state in questions.into_iter().chain([PageState::new("load=4&at=25s", host)]) {
         assert!(!state.accepts_presses(), "{}", state.to_query());
         assert!(press_part(&state, Press::Resume).screen() == state.screen(), "{}", state.to_query());

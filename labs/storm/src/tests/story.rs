@@ -1,7 +1,7 @@
 //! The retry storm lab: its story, played by its presses, and what its picture shows.
 
 use faultline_lab_kit::page_state::{Move, PageState};
-use faultline_lab_tests::page::{Page, open, press, press_part};
+use faultline_lab_tests::page::{RenderedPage, open, press, press_part};
 use faultline_platform::query::encode_query;
 
 use crate::StormConfig;
@@ -18,7 +18,7 @@ fn next(state: &PageState<StormConfig>) -> PageState<StormConfig> {
 /// Checks the text of parts of the picture, each named by its class.
 #[track_caller]
 fn check(state: &PageState<StormConfig>, expected: &[(&str, &str)]) {
-    let page = Page::new(state);
+    let page = RenderedPage::new(state);
     for (class, text) in expected {
         let drawn = page.visible_text(class);
         assert!(drawn.contains(text), "{}: `{class}` has “{drawn}”, not “{text}”", state.to_query());
@@ -29,7 +29,10 @@ fn check(state: &PageState<StormConfig>, expected: &[(&str, &str)]) {
 fn the_story_is_played_by_its_presses() {
     let first = at("");
     check(&first, &[("storm-page", "For you"), ("storm-queue", "Queue: empty")]);
-    assert!(!Page::new(&first).has_class("storm-breaker") && Page::new(&first).visible_text("storm-detour").is_empty());
+    assert!(
+        !RenderedPage::new(&first).has_class("storm-breaker")
+            && RenderedPage::new(&first).visible_text("storm-detour").is_empty()
+    );
 
     let stalled = press_part(&first, Press::Stall);
     check(&stalled, &[("storm-wire", "4 new/s + 4 retries/s"), ("storm-queue", "Queue: 28 20 already timed out")]);
@@ -57,7 +60,7 @@ fn a_trial_that_fails_opens_the_breaker_again() {
 
 #[test]
 fn a_large_run_has_the_chart_and_a_small_one_the_strip() {
-    let parts = |query| ["over-time", "storm-strip"].map(|class| Page::new(&at(query)).has_class(class));
+    let parts = |query| ["over-time", "storm-strip"].map(|class| RenderedPage::new(&at(query)).has_class(class));
     assert_eq!(["run=60s", "load=9&run=60s"].map(parts), [[true, false], [false, true]]);
 }
 

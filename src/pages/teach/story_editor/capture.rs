@@ -1,9 +1,9 @@
 //! Reads a step off the lab: its run, and the words that the run suggests.
 
+use faultline_lab_kit::cluster::tabs::strings::REPLIED_FIRST;
 use faultline_lab_kit::layout::run_handle::{LiveEvents, LiveRequest, RunHandle};
 use faultline_lab_kit::page_state::scene::end_time;
 use faultline_lab_kit::settings::setting::FINGERPRINT_KEY;
-use faultline_lab_kit::sim::strings::REPLIED_FIRST;
 use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::content::ExerciseScene;

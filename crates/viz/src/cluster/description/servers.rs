@@ -13,7 +13,7 @@ const ENTRIES_MAX: usize = 5;
 impl SystemState<'_> {
     /// Describes the servers, or only the student's own if it cannot see the others.
     pub fn servers(&self) -> Vec<String> {
-        let Some(own) = self.canvas.staging.viewpoint() else { return self.holdings(0..self.n_servers()) };
+        let Some(own) = self.canvas.framing.viewpoint() else { return self.holdings(0..self.n_servers()) };
         let others = self.list((0..self.n_servers()).filter(|server| *server != own));
         let mut sentences = vec![format!("You are {}, and cannot see {others}.", self.name(own))];
         sentences.extend(self.holdings(own..own + 1));

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::ChartGeometry;
 use super::marks::{face, mark_class};
 use crate::cluster::draw::text_width;
-use crate::cluster::view_model::{ClientResult, LiveViewModel, NEVER};
+use crate::cluster::view_model::{ClientResult, NEVER, RunViewModel};
 use crate::shapes::{coord, translate};
 
 /// The number of results that are kept: three writes and three reads.
@@ -27,7 +27,7 @@ pub struct EarlierRun {
 
 impl EarlierRun {
     /// Returns the end of a run that stops at `at`, or `None` if it has no result yet.
-    pub fn new(model: &LiveViewModel, at: Tick, label: String) -> Option<EarlierRun> {
+    pub fn new(model: &RunViewModel, at: Tick, label: String) -> Option<EarlierRun> {
         let results = &model.results[..model.n_results(at)];
         let last = &results[results.len().saturating_sub(N_RESULTS)..];
         (!last.is_empty()).then(|| EarlierRun { results: last.to_vec(), label })

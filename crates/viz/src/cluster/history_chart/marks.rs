@@ -10,7 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{ChartGeometry, SHIFT_MAX};
-use crate::cluster::view_model::{ClientResult, LiveViewModel, OpStatus};
+use crate::cluster::view_model::{ClientResult, OpStatus, RunViewModel};
 use crate::shapes::{coord, translate};
 
 /// The numbers that fit a mark.
@@ -24,7 +24,7 @@ const SQUEEZED_WIDTH: f64 = 8.0;
 /// The marks of the results up to `now`.
 #[derive(Clone)]
 pub struct Marks {
-    pub model: Rc<LiveViewModel>,
+    pub model: Rc<RunViewModel>,
     pub now: Tick,
     pub geometry: ChartGeometry,
     pub is_wide: bool,
@@ -203,7 +203,7 @@ fn pressed_mark(event: &KeyboardEvent) -> Option<usize> {
 }
 
 /// Handles keys: arrows move focus between marks, and Enter or Space rewinds to the focused one.
-fn on_key(event: &KeyboardEvent, model: &LiveViewModel, now: Tick, on_select: &Callback<usize>) {
+fn on_key(event: &KeyboardEvent, model: &RunViewModel, now: Tick, on_select: &Callback<usize>) {
     let Some(here) = pressed_mark(event) else { return };
     let Some(&ClientResult { row, returned, .. }) = model.results.get(here) else { return };
     let results = &model.results[..model.n_results(now)];

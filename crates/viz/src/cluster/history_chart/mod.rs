@@ -18,7 +18,7 @@ pub use self::earlier::EarlierRun;
 use self::marks::{Marks, TWO_VALUES_WIDTH, face, mark_class};
 use super::action_markers::{Marker, arrange};
 use super::actions::{DescribeChange, UserAction, UserActionKind};
-use super::view_model::{Band, ClientResult, LiveViewModel, NEVER};
+use super::view_model::{Band, ClientResult, NEVER, RunViewModel};
 use crate::shapes::{coord, translate};
 
 /// Marks and action icons render after the cluster view has been painted.
@@ -51,7 +51,7 @@ pub struct ChartGeometry {
 
 /// Inputs of the history chart.
 pub struct HistoryChart<'a> {
-    pub model: &'a Rc<LiveViewModel>,
+    pub model: &'a Rc<RunViewModel>,
     pub actions: &'a Rc<Vec<UserAction>>,
     /// Row labels. The last row shows user actions.
     pub rows: &'a [&'static str],
@@ -384,7 +384,7 @@ pub fn action_icon(action: &Action) -> &'static str {
 /// Everything that the marks and the action markers depend on.
 #[derive(PartialEq)]
 struct MarkInputs {
-    model: Identity<LiveViewModel>,
+    model: Identity<RunViewModel>,
     actions: Identity<Vec<UserAction>>,
     n_results: usize,
     n_lost: usize,

@@ -250,7 +250,7 @@ pub const NEVER: Tick = Tick(u64::MAX);
 /// A run to display, which may not reflect the latest user actions yet.
 #[derive(Clone)]
 pub struct ClusterRun {
-    pub model: Rc<LiveViewModel>,
+    pub model: Rc<RunViewModel>,
     /// The faults and setting changes, sorted by time.
     pub actions: Rc<Vec<UserAction>>,
     /// The time from which `model` lacks user actions; [`NEVER`] if it is up to date.
@@ -264,7 +264,7 @@ pub type ExplainResult = Rc<dyn Fn(usize, Option<Narrate>) -> Option<String>>;
 
 /// Everything that is displayed about a run.
 #[derive(Clone)]
-pub struct LiveViewModel {
+pub struct RunViewModel {
     pub panels: Vec<Panel>,
     /// Sorted by response time.
     pub results: Vec<ClientResult>,
@@ -274,16 +274,16 @@ pub struct LiveViewModel {
     pub traces: Vec<Rc<dyn Recording>>,
 }
 
-impl LiveViewModel {
+impl RunViewModel {
     /// Creates a view model from results in any order, each with its explanation.
     pub fn new(
         panels: Vec<Panel>,
         mut marks: Vec<(ClientResult, String)>,
         traces: Vec<Rc<dyn Recording>>,
-    ) -> LiveViewModel {
+    ) -> RunViewModel {
         marks.sort_by_cached_key(|(result, _)| result.returned);
         let (results, explanations): (Vec<ClientResult>, Vec<String>) = marks.into_iter().unzip();
-        LiveViewModel {
+        RunViewModel {
             panels,
             results,
             bands: Vec::new(),

@@ -9,9 +9,9 @@ mod statement;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use faultline_lab_kit::live::{
-    ClientResult, Expression, LiveViewModel, MessageHop, Notation, Panel, ServerView, Speech, SpeechBuilder,
-    TimeSeries, ValueStyle, message_hops, single_value_server,
+use faultline_lab_kit::cluster::{
+    ClientResult, Expression, MessageHop, Notation, Panel, RunViewModel, ServerView, Speech, SpeechBuilder, TimeSeries,
+    ValueStyle, message_hops, single_value_server,
 };
 use faultline_model::sim::closed_loop::{Phase, Round, play};
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
@@ -47,7 +47,7 @@ pub const HOMES: [u8; 2] = [0, 1];
 const BANKS: [Side; 2] = [Side::Cp, Side::Ap];
 
 /// Simulates both banks up to `until`. The fingerprint covers both, whichever is displayed.
-pub fn simulate(phases: &[(Tick, CapConfig)], until: Tick) -> LiveViewModel {
+pub fn simulate(phases: &[(Tick, CapConfig)], until: Tick) -> RunViewModel {
     let config = &phases[0].1;
     let mut cache: BTreeMap<String, Rc<[Month; 2]>> = BTreeMap::new();
     let mut all = MonthsBuilder::default();
@@ -203,7 +203,7 @@ impl MonthsBuilder {
     }
 
     /// Builds the view model of the banks in `shown`.
-    fn build(self, shown: &[Side]) -> LiveViewModel {
+    fn build(self, shown: &[Side]) -> RunViewModel {
         let MonthsBuilder { banks, mut results, traces } = self;
         let shown_banks = banks.into_iter().zip(BANKS).filter(|(_, side)| shown.contains(side));
         let panels = shown_banks.map(|(bank, side)| bank.build(side)).collect();
@@ -214,7 +214,7 @@ impl MonthsBuilder {
             result.row = row as u8;
             true
         });
-        LiveViewModel::new(panels, results, traces)
+        RunViewModel::new(panels, results, traces)
     }
 }
 

@@ -1,6 +1,6 @@
 //! What a bank did with the two withdrawals of one month, and how that is worded.
 
-use faultline_lab_kit::live::{ClientResult, Expression, OpStatus, Speech, ValueStyle};
+use faultline_lab_kit::cluster::{ClientResult, Expression, OpStatus, Speech, ValueStyle};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels;
 

@@ -1,6 +1,6 @@
 //! The sentence that explains a success by its quorum.
 
-use faultline_lab_kit::sim::strings::REPLIED_FIRST;
+use faultline_lab_kit::cluster::tabs::strings::REPLIED_FIRST;
 use faultline_model::units::ids::Endpoint;
 use faultline_platform::format::pluralise;
 use faultline_viz::strings::display_name;

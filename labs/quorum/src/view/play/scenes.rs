@@ -1,9 +1,9 @@
 //! The live runs that Play's buttons open: one that keeps only some replicas, and one with two disjoint quorums.
 
-use faultline_lab_kit::live::{LiveRun, OpStatus};
+use faultline_lab_kit::cluster::{ClusterLab, OpStatus};
 use faultline_lab_kit::page_state::session::reveal_picture;
-use faultline_lab_kit::sim::live_params::{initial_config, phases};
-use faultline_lab_kit::sim::scenario::Scenario;
+use faultline_lab_kit::scenario::Scenario;
+use faultline_lab_kit::scenario::live_params::{initial_config, phases};
 use faultline_model::protocols::quorum_system::{first, members};
 use faultline_model::sim::scenario::{Action, Links, Step};
 use faultline_model::units::ids::Endpoint;

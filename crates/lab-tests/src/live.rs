@@ -12,6 +12,7 @@ use faultline_lab_kit::settings::setting::Config;
 use faultline_model::sim::scenario::{Action as Fault, Links};
 use faultline_model::sim::trace::Recording;
 use faultline_model::units::tick::Tick;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::cluster::actions::{UserAction, UserActionKind, is_partitioned};
 use faultline_viz::cluster::canvas::Press;
 use faultline_viz::cluster::hit_targets::hit_targets;
@@ -63,7 +64,7 @@ fn pressable<C: ClusterLab>(scene: &C, at: Tick) -> Vec<Fault> {
 /// Returns the state after a user's action at a place in the run.
 pub fn act_at<C: Config>(state: &PageState<C>, at: Place, kind: UserActionKind) -> PageState<C> {
     state.reduce(match kind {
-        UserActionKind::Set(key, value) => Action::Set { key, value, is_gesture: false, at: Some(at) },
+        UserActionKind::Set(key, value) => Action::Set { key, value, undo_step: UndoStep::New, at: Some(at) },
         UserActionKind::Step(fault) => Action::Inject { fault, at },
     })
 }

@@ -9,6 +9,7 @@ use faultline_platform::navigation::{BaseUrl, Location, NavigationKind, Site};
 use faultline_platform::route::Route;
 use faultline_strict_html::{Element, ancestors, is_within, parse};
 use faultline_ui::ssr::render;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 /// Opens a standalone page.
@@ -24,7 +25,7 @@ pub fn press<C: Config>(state: &PageState<C>, pressed: Move) -> PageState<C> {
 pub fn set<C: Config>(state: &PageState<C>, key: &str, text: &str) -> PageState<C> {
     let (row, text) = (C::SETTINGS.iter().find(|row| row.key == key).expect(key), text.to_owned());
     let change = Box::new(move |config: &mut C| drop(row.value.read(config, &text)));
-    state.reduce(Action::Edit { is_gesture: false, change })
+    state.reduce(Action::Edit { undo_step: UndoStep::New, change })
 }
 
 /// Returns the values that a control offers, or `None` if any value can be typed or drawn.

@@ -4,6 +4,7 @@
 use faultline_lab_kit::descriptor::LabSpec;
 use faultline_lab_kit::page_state::{Action, Mode, Move, PageState, scene};
 use faultline_platform::content::{self, Exercise};
+use faultline_ui::undo_step::UndoStep;
 
 use crate::content::presets;
 use crate::page::{RenderedPage, open, press};
@@ -33,7 +34,8 @@ pub fn check<C: LabSpec>() {
         problems.extend(problem(question, &asked, &answered).map(|problem| format!("step {} {problem}", index + 1)));
         // Whoever builds the same scene in Play sees its outcome.
         let scene = asked.scene().clone();
-        let built = play.reduce(Action::Edit { is_gesture: false, change: Box::new(move |config| *config = scene) });
+        let built =
+            play.reduce(Action::Edit { undo_step: UndoStep::New, change: Box::new(move |config| *config = scene) });
         let page = RenderedPage::new(&built);
         assert!(*built.mode() == Mode::Play && page.attribute("data-asking").is_none() && !page.has_class("withheld"));
     }

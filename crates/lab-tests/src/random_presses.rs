@@ -6,6 +6,7 @@ use faultline_lab_kit::page_state::{Action, KEYS, Mode, Move, PageState, Phase, 
 use faultline_model::units::prng;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Exercise};
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::cluster::actions::UserActionKind;
 use rand::seq::IndexedRandom;
 use rand::{Rng, RngExt};
@@ -74,8 +75,8 @@ fn random_press<C: LabSpec>(rng: &mut impl Rng, state: &PageState<C>, live: Opti
         2 => {
             // By chance, the user builds the scene of some exercise.
             let scene: C = scene::parse(other);
-            let next =
-                state.reduce(Action::Edit { is_gesture: false, change: Box::new(move |config| *config = scene) });
+            let next = state
+                .reduce(Action::Edit { undo_step: UndoStep::New, change: Box::new(move |config| *config = scene) });
             assert!(*state.mode() != Mode::Play || *next.mode() == Mode::Play, "an edit has left Play");
             next
         }

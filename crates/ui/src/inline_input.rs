@@ -9,6 +9,7 @@ use faultline_platform::number::Quantity;
 use yew::prelude::*;
 
 use super::text_field::{InputValue, TextField, Validator, error_sentence};
+use crate::undo_step::UndoStep;
 
 #[derive(Properties, PartialEq)]
 pub struct InlineInputProps {
@@ -27,7 +28,7 @@ pub struct InlineInputProps {
     pub range: [u32; 2],
     pub number: u32,
     /// Receives a valid number, and whether it continues a burst of typing.
-    pub on_change: Callback<(u32, bool)>,
+    pub on_change: Callback<(u32, UndoStep)>,
 }
 
 /// A number field within a sentence.
@@ -40,9 +41,9 @@ pub fn InlineInput(props: &InlineInputProps) -> Html {
         number.map(|number| format.write(number)).ok_or_else(|| error_sentence(format.expected(text)))
     });
     let on_change = props.on_change.clone();
-    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+    let on_input = Callback::from(move |InputValue { text, undo_step }| {
         if let Some(number) = format.parse(&text) {
-            on_change.emit((number, is_gesture));
+            on_change.emit((number, undo_step));
         }
     });
     let id: String = name.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' }).collect();

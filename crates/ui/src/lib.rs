@@ -22,5 +22,6 @@ pub mod table;
 pub mod term;
 pub mod text_field;
 pub mod theme;
+pub mod undo_step;
 pub mod viewport;
 pub mod widgets;

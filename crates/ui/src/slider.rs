@@ -6,6 +6,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::undo_step::UndoStep;
 use super::widgets::dynamic_text;
 
 /// Whether a slider on the page is being dragged, in which case its next value continues the same gesture.
@@ -25,14 +26,14 @@ pub struct Slider {
     pub value_text: String,
 }
 
-/// Renders the slider. `on_slide` receives the value, and whether it continues a drag.
-pub fn slider(slider: Slider, drag: &Drag, on_slide: Callback<(i32, bool)>) -> Html {
+/// Renders the slider. `on_slide` receives the value and its undo step.
+pub fn slider(slider: Slider, drag: &Drag, on_slide: Callback<(i32, UndoStep)>) -> Html {
     let oninput = {
         let drag = drag.clone();
         Callback::from(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
             if let Ok(value) = field.value().parse() {
-                on_slide.emit((value, drag.replace(true)));
+                on_slide.emit((value, UndoStep::same_if(drag.replace(true))));
             }
         })
     };

@@ -12,6 +12,7 @@ use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::widgets::{dynamic_text, message};
+use crate::undo_step::UndoStep;
 
 /// Parses the input, returning its canonical form or an error message with the fix.
 pub type Validator = Rc<dyn Fn(&str) -> Result<String, Html>>;
@@ -21,8 +22,7 @@ pub type Validator = Rc<dyn Fn(&str) -> Result<String, Html>>;
 pub struct InputValue {
     /// In canonical form.
     pub text: String,
-    /// Whether it continues a burst of typing or a drag, which is one undo step.
-    pub is_gesture: bool,
+    pub undo_step: UndoStep,
 }
 
 #[derive(Properties, Clone)]
@@ -134,10 +134,10 @@ impl Draft {
         if text == self.pending.as_deref().unwrap_or(self.value.as_str()) {
             return None;
         }
-        let is_gesture = self.before.is_some();
+        let undo_step = UndoStep::same_if(self.before.is_some());
         self.before.get_or_insert_with(|| props.clone());
         self.pending = Some(text.clone());
-        Some((restore, InputValue { text, is_gesture }))
+        Some((restore, InputValue { text, undo_step }))
     }
 
     fn end_edit(&mut self, props: &TextFieldProps) {

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use faultline_lab_kit::page_state::session::Session;
+use faultline_ui::undo_step::UndoStep;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -49,7 +50,7 @@ fn draw(event: &PointerEvent, session: &Session<AlarmConfig>, layout: &'static A
     let y_fraction = (f64::from(event.client_y()) - area.top()) / area.height();
     let previous = last_x.replace(x_fraction);
     let from = if is_stroke_start { x_fraction } else { previous };
-    session.change(!is_stroke_start, move |config| {
+    session.change(UndoStep::same_if(!is_stroke_start), move |config| {
         config.run.curve = edit_curve(&config.run, layout, [from, x_fraction], y_fraction)
     });
 }

@@ -17,6 +17,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::jobs::{self, use_job, use_job_if};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::term::with_terms;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::button;
 use faultline_viz::playback::transport::finite_transport;
 use faultline_viz::playback::{Playhead, Timeline, animated};
@@ -233,7 +234,7 @@ fn derived_traffic(session: &CacheSession, run: &CacheRun) -> Option<Html> {
     let is_locked = session.access.locks("traffic") || session.access.locks("busy");
     let note = strings::traffic_follows(&session.config, rate);
     let session = session.clone();
-    let on_hold = Callback::from(move |_| session.change(false, move |config| config.traffic = Some(rate)));
+    let on_hold = Callback::from(move |_| session.change(UndoStep::New, move |config| config.traffic = Some(rate)));
     Some(html! {
         <div class="working">
             <p class="hint">{ note }</p>
@@ -247,8 +248,8 @@ pub fn zipf_slider(session: &CacheSession) -> Html {
     let zipf = session.config.zipf;
     let on_slide = {
         let session = session.clone();
-        Callback::from(move |(number, is_gesture): (i32, bool)| {
-            session.change(is_gesture, move |config| {
+        Callback::from(move |(number, undo_step): (i32, UndoStep)| {
+            session.change(undo_step, move |config| {
                 config.set_workload(|config| config.zipf = number as u16 * ZIPF_STEP);
             });
         })

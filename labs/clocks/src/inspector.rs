@@ -6,6 +6,7 @@ use faultline_lab_kit::controls::switch_field::switch_field;
 use faultline_lab_kit::editing::editor_controls::{action_button, labelled_button, sign};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::topics::logical_time::{BroadcastRun, Diagram, Relation, SKEW_MAX_MS, lamport_order};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, select};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,7 +20,7 @@ use super::view_model::DiagramScene;
 pub fn switches(session: &Session<ClocksConfig>, config: &ClocksConfig, is_asking: bool) -> Controls {
     let field = |key: &'static str, label, names: &[&str], current: usize, set: fn(&mut ClocksConfig, usize)| {
         let session = session.clone();
-        let on_choose = Callback::from(move |nth| session.change(false, move |config| set(config, nth)));
+        let on_choose = Callback::from(move |nth| session.change(UndoStep::New, move |config| set(config, nth)));
         html! { <fieldset data-setting={key} disabled={is_asking}>{ switch_field(label, names, Some(current), on_choose) }</fieldset> }
     };
     let views: Vec<&str> = VIEWS.iter().map(|it| strings::view_name(it.1)).collect();
@@ -64,7 +65,7 @@ fn markers_button(session: &Session<ClocksConfig>, scene: &DiagramScene) -> Html
     let has_markers = scene.config.has_markers;
     let toggle = Callback::from(move |()| {
         let cut = cut.clone();
-        session.change(false, move |config| {
+        session.change(UndoStep::New, move |config| {
             config.cut = cut;
             config.has_markers = !has_markers;
         });
@@ -100,7 +101,7 @@ fn skew(session: &Session<ClocksConfig>, scene: &DiagramScene, process: usize, c
     let oninput = Callback::from(move |event: InputEvent| {
         let skew_ms = event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or_default();
         if let Ok(diagram) = session.config.diagram().with_skew(process, skew_ms) {
-            session.change(false, move |config| config.set_diagram(diagram, selected));
+            session.change(UndoStep::New, move |config| config.set_diagram(diagram, selected));
         }
     });
     let value = format!("{skew_ms:+} ms").replace("+0", "0").replace('-', "−");

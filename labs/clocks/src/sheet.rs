@@ -7,6 +7,7 @@ use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, inde
 use faultline_lab_kit::frame::{PageSlots, caption_of};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::topics::logical_time::{Diagram, EventKind, LAST_TICK};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
@@ -81,8 +82,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
         </div>
     };
 
-    let is_gesture = false;
-    let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, is_gesture)));
+    let on_edit = can_edit.then(|| Callback::from(move |edited| editor.apply(edited, UndoStep::New)));
     let tools = html! { <Tools session={session.clone()} {on_edit} /> };
     let controls = switches(session, config, *is_asking).with("tools", tools);
 
@@ -128,14 +128,14 @@ fn caption(scene: &DiagramScene, is_asking: bool) -> Html {
 }
 
 impl Editor {
-    fn apply(&self, (diagram, selected): Edited, is_gesture: bool) {
-        self.session.change(is_gesture, move |config| config.set_diagram(diagram, selected));
+    fn apply(&self, (diagram, selected): Edited, undo_step: UndoStep) {
+        self.session.change(undo_step, move |config| config.set_diagram(diagram, selected));
     }
 
     /// Applies an edit from the picture, and keeps the focus on the event.
-    fn edit(&self, edited: Edited, is_gesture: bool) {
+    fn edit(&self, edited: Edited, undo_step: UndoStep) {
         self.surface.focus(EVENT, edited.1.unwrap_or_default());
-        self.apply(edited, is_gesture);
+        self.apply(edited, undo_step);
     }
 
     fn select(&self, event: Option<usize>) {
@@ -144,7 +144,7 @@ impl Editor {
     }
 
     /// Moves a handle, and returns whether that changed anything. Only the initiator's handle keeps the markers.
-    fn move_cut(&self, process: usize, tick: u8, is_gesture: bool) -> bool {
+    fn move_cut(&self, process: usize, tick: u8, undo_step: UndoStep) -> bool {
         if self.cut[process] == tick {
             return false;
         }
@@ -153,7 +153,7 @@ impl Editor {
         cut[process] = tick;
         self.surface.focus(HANDLE, process);
         let keeps_markers = process == 0 || self.session.access.locks("markers");
-        self.session.change(is_gesture, move |config| {
+        self.session.change(undo_step, move |config| {
             config.cut = cut;
             config.has_markers &= keeps_markers;
         });
@@ -171,21 +171,21 @@ impl Editor {
                 self.press(&event, slot).map(|held| Drag { held, diagram: diagram.clone(), has_moved: false })
             }
             (Phase::Move | Phase::Up, Some(drag @ Drag { held: Held::Handle(process), .. })) => {
-                let moves_now = self.move_cut(process, self.geometry.tick_before(at[0]), drag.has_moved);
+                let moves_now =
+                    self.move_cut(process, self.geometry.tick_before(at[0]), UndoStep::same_if(drag.has_moved));
                 (phase == Phase::Move).then_some(Drag { has_moved: moves_now || drag.has_moved, ..drag })
             }
             (Phase::Move, Some(drag)) => {
                 let edited = dragged(&drag, slot, is_broadcast).filter(|(edited, _)| *edited != **diagram);
                 let has_moved = drag.has_moved || edited.is_some();
                 if let Some(edited) = edited {
-                    self.edit(edited, drag.has_moved);
+                    self.edit(edited, UndoStep::same_if(drag.has_moved));
                 }
                 Some(Drag { has_moved, ..drag })
             }
             (Phase::Up, Some(Drag { held: Held::Line(from), has_moved: false, .. })) => {
                 if let Some(edited) = edit::with_event(diagram, from, is_broadcast) {
-                    let is_gesture = false;
-                    self.edit(edited, is_gesture);
+                    self.edit(edited, UndoStep::New);
                 }
                 None
             }
@@ -237,8 +237,7 @@ impl Editor {
             "End" => LAST_TICK,
             _ => return,
         };
-        let is_gesture = false;
-        self.move_cut(process, tick, is_gesture);
+        self.move_cut(process, tick, UndoStep::New);
         event.prevent_default();
     }
 
@@ -257,9 +256,8 @@ impl Editor {
         };
 
         event.prevent_default();
-        let is_gesture = false;
         match edited {
-            Some(edited) => self.edit(edited, is_gesture),
+            Some(edited) => self.edit(edited, UndoStep::New),
             // Enter, Space and an impossible edit only select the event.
             None => self.select(Some(index)),
         }

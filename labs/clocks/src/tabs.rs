@@ -15,6 +15,7 @@ use faultline_model::units::prng;
 use faultline_platform::browser;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel};
 use yew::prelude::*;
 
@@ -117,7 +118,7 @@ fn replace_diagram(
 
     let session = session.clone();
     Some(Callback::from(move |()| {
-        session.change(false, move |config| {
+        session.change(UndoStep::New, move |config| {
             if let Some(diagram) = make(config) {
                 config.set_diagram(diagram, None);
             }
@@ -135,9 +136,9 @@ pub fn render_notation(ClocksTabProps { session, .. }: &ClocksTabProps) -> Html 
     let key = session.config.diagram_key();
     let label =
         if session.config.view == ClocksView::Broadcast { strings::BROADCASTS_LABEL } else { strings::DIAGRAM_LABEL };
-    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+    let on_input = Callback::from(move |InputValue { text, undo_step }| {
         if let Ok(diagram) = text.parse() {
-            session.change(is_gesture, move |config| config.set_diagram(diagram, None));
+            session.change(undo_step, move |config| config.set_diagram(diagram, None));
         }
     });
     let canonical = |text: &str| Ok(text.parse::<Diagram>()?.to_text("\n"));

@@ -13,6 +13,7 @@ use faultline_lab_kit::rest::use_rest;
 use faultline_platform::content::ViewOption;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::term::with_emphasis;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::caption::caption;
@@ -69,15 +70,15 @@ fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html
     let is_movable = is_open && !session.access.locks("point") && may_crash;
 
     let for_crash = session.clone();
-    let move_crash = move |(index, is_gesture): (usize, bool)| {
-        for_crash.change(is_gesture, move |config| config.set_point(CRASH_POINTS[index].1));
+    let move_crash = move |(index, undo_step): (usize, UndoStep)| {
+        for_crash.change(undo_step, move |config| config.set_point(CRASH_POINTS[index].1));
     };
     let on_move = is_movable.then(|| Callback::from(move_crash));
 
     let for_vote = session.clone();
-    let toggle_vote = move |()| for_vote.change(false, |config| config.plan.has_refusal ^= true);
+    let toggle_vote = move |()| for_vote.change(UndoStep::New, |config| config.plan.has_refusal ^= true);
     let controls = is_open.then(|| svg::Controls {
-        on_point: on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false))),
+        on_point: on_move.as_ref().map(|on_move| on_move.reform(|index| (index, UndoStep::New))),
         on_vote: (!session.access.locks("refuse")).then(|| Callback::from(toggle_vote)),
     });
 
@@ -87,7 +88,8 @@ fn use_picture(session: &CommitSession, vm: &PictureVm, is_narrow: bool) -> Html
 
 fn controls(session: &CommitSession) -> Controls {
     let for_vote = session.clone();
-    let on_vote = Callback::from(move |is_no| for_vote.change(false, move |config| config.plan.has_refusal = is_no));
+    let on_vote =
+        Callback::from(move |is_no| for_vote.change(UndoStep::New, move |config| config.plan.has_refusal = is_no));
     let for_view = session.clone();
     let on_view = Callback::from(move |is_b| for_view.update_view_state(move |config| config.is_view_of_b = is_b));
 

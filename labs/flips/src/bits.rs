@@ -4,6 +4,7 @@ use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::topics::error_codes::N_BITS;
 use faultline_platform::browser;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::settings::{FlipsConfig, mask};
@@ -58,7 +59,7 @@ fn bit_button(session: &Session<FlipsConfig>, focused: &UseStateHandle<u32>, num
         let focused = focused.clone();
         Callback::from(move |_: MouseEvent| {
             focused.set(number);
-            session.change(false, move |config| config.flips ^= mask(number));
+            session.change(UndoStep::New, move |config| config.flips ^= mask(number));
         })
     };
 

@@ -11,6 +11,7 @@ use faultline_model::topics::error_codes::{CODES, Code, N_BITS};
 use faultline_platform::browser;
 use faultline_platform::content::ViewOption;
 use faultline_ui::lazy::RenderFn;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, tool_button};
 use yew::prelude::*;
 
@@ -95,7 +96,7 @@ fn shown_codes(mode: &Mode) -> &'static [Code] {
 fn restore_button(session: &Session<FlipsConfig>) -> Html {
     let restore = {
         let session = session.clone();
-        Callback::from(move |_| session.change(false, |config| config.flips = 0))
+        Callback::from(move |_| session.change(UndoStep::New, |config| config.flips = 0))
     };
     html! { <p class="tools undo-flips">{ tool_button("Undo all flips", session.config.flips != 0, restore) }</p> }
 }
@@ -105,8 +106,7 @@ fn back_button(session: &Session<FlipsConfig>) -> Html {
     let is_hidden = session.mode().is_scripted() || session.access.locks("length");
     let session = session.clone();
     let shorten = Callback::from(move |_| {
-        let is_gesture = false;
-        session.change(is_gesture, |config| config.length = N_BITS);
+        session.change(UndoStep::New, |config| config.length = N_BITS);
         // The button disappears, so the one in its place takes the focus.
         browser::focus_after_render(".undo-flips button".to_owned(), browser::focus);
     });

@@ -9,6 +9,7 @@ use faultline_platform::browser;
 use faultline_platform::file_import::history::{self, Change, Choices};
 use faultline_ui::memo::Identity;
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, error_message, message};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -114,7 +115,7 @@ async fn reread(
     error.set(String::new());
     let is_still_shown = current.borrow().as_ref().is_some_and(|current| Rc::ptr_eq(current, &file));
     if is_still_shown {
-        session.change(false, move |config| config.set_file(reread.clone()));
+        session.change(UndoStep::New, move |config| config.set_file(reread.clone()));
     }
 }
 

@@ -11,6 +11,7 @@ use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::analysis::consistency::{Assessment, History, Model, OpKind};
 use faultline_platform::content::ViewOption;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::placeholder;
 use yew::prelude::*;
 
@@ -118,8 +119,7 @@ pub fn use_sheet(props: &SheetProps) -> PageSlots<'static> {
 
     let on_edit: Option<OnEdit> = can_edit.then(|| {
         editor.callback(|editor, (history, selected)| {
-            let is_gesture = false;
-            editor.apply(history, selected, is_gesture);
+            editor.apply(history, selected, UndoStep::New);
         })
     });
     let mut controls = Controls::default().with(HISTORY_KEY, tools(props, selected, on_edit.as_ref()));
@@ -161,8 +161,8 @@ fn picture(props: &SheetProps, scene: &HistoryScene, editor: &Rc<Editor>) -> Htm
         placeholder()
     };
 
-    let on_model =
-        editor.callback(|editor, model: Model| editor.session.change(false, move |config| config.model = model));
+    let on_model = editor
+        .callback(|editor, model: Model| editor.session.change(UndoStep::New, move |config| config.model = model));
     let on_model = (!is_asking).then_some(on_model);
     html! {
         <div class={classes!("editor-sheet", "history-sheet", is_narrow.then_some("narrow"))} data-setting="h model">
@@ -208,7 +208,7 @@ impl Editor {
     }
 
     /// Replaces the history, and keeps the selected operation in view.
-    fn apply(&self, history: History, selected: Option<usize>, is_gesture: bool) {
+    fn apply(&self, history: History, selected: Option<usize>, undo_step: UndoStep) {
         let mut window = self.geometry.window;
         if let Some(index) = selected
             && self.drag.borrow().is_none()
@@ -226,12 +226,12 @@ impl Editor {
 
         let history = Rc::new(history);
         self.state.set(ViewState { history: Some(history.clone()), selected, window: Some(window) });
-        self.session.change(is_gesture, move |config| config.set_history(history));
+        self.session.change(undo_step, move |config| config.set_history(history));
     }
 
     /// Applies an edit from the picture, and keeps the focus on the operation.
-    fn edit(&self, (history, index): Edited, is_gesture: bool) {
-        self.apply(history, Some(index), is_gesture);
+    fn edit(&self, (history, index): Edited, undo_step: UndoStep) {
+        self.apply(history, Some(index), undo_step);
         self.surface.focus(OP, index);
     }
 
@@ -262,11 +262,11 @@ impl Editor {
 
     fn drag_to(&self, drag: Drag, at: [i32; 2]) {
         let edited = drag.edit_at(at, &self.geometry).filter(|(history, _)| *history != *self.history);
-        let is_gesture = drag.has_moved;
-        self.drag.replace(Some(Drag { has_moved: is_gesture || edited.is_some(), ..drag }));
+        let undo_step = UndoStep::same_if(drag.has_moved);
+        self.drag.replace(Some(Drag { has_moved: drag.has_moved || edited.is_some(), ..drag }));
 
         if let Some(edited) = edited {
-            self.edit(edited, is_gesture);
+            self.edit(edited, undo_step);
         }
     }
 
@@ -277,8 +277,7 @@ impl Editor {
             && let Some(edited) = edit::with_next_value(&drag.history, drag.index)
             && drag.history.ops[drag.index].kind == OpKind::Read
         {
-            let is_gesture = false;
-            self.edit(edited, is_gesture);
+            self.edit(edited, UndoStep::New);
         }
     }
 
@@ -290,7 +289,6 @@ impl Editor {
         let Some(index) = index_in(&event, OP) else { return };
 
         let history = &self.history;
-        let is_gesture = false;
         let edited = match event.key().as_str() {
             "Escape" => return self.show(None, Some(self.geometry.window)),
             "Enter" | " " if self.selected != Some(index) || !self.can_edit => None,
@@ -302,14 +300,14 @@ impl Editor {
             "ArrowDown" => edit::to_next_client(history, index, 1),
             "Delete" | "Backspace" => {
                 self.surface.focus(OP, index.saturating_sub(1));
-                return self.apply(edit::removed(history, index), None, is_gesture);
+                return self.apply(edit::removed(history, index), None, UndoStep::New);
             }
             _ => return,
         };
 
         event.prevent_default();
         match edited {
-            Some(edited) => self.edit(edited, is_gesture),
+            Some(edited) => self.edit(edited, UndoStep::New),
             // A key that changes nothing only selects the operation.
             None => self.show(Some(index), Some(self.geometry.window)),
         }

@@ -20,6 +20,7 @@ use faultline_platform::route::Route;
 use faultline_platform::{browser, content};
 use faultline_ui::table::{head, row, table};
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, placeholder};
 use yew::prelude::*;
 
@@ -125,7 +126,7 @@ fn replace_history(session: &Session<HistoryConfig>, make: fn() -> History) -> O
     }
 
     let session = session.clone();
-    Some(Callback::from(move |()| session.change(false, move |config| config.set_history(make().into()))))
+    Some(Callback::from(move |()| session.change(UndoStep::New, move |config| config.set_history(make().into()))))
 }
 
 fn origin(config: &HistoryConfig, can_go_back: bool) -> Html {
@@ -152,10 +153,10 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
     };
 
     let editor = session.clone();
-    let on_input = Callback::from(move |InputValue { text, is_gesture }| {
+    let on_input = Callback::from(move |InputValue { text, undo_step }| {
         // One line, so that the operations get no line numbers.
         if let Ok(history) = parse_history(&text.replace('\n', ";")) {
-            editor.change(is_gesture, move |config| config.set_history(history.into()));
+            editor.change(undo_step, move |config| config.set_history(history.into()));
         }
     });
     let canonical = |text: &str| parse_history(text).map(|history| history.to_text("\n"));
@@ -168,7 +169,7 @@ pub fn render_notation(HistoryTabProps { session, .. }: &HistoryTabProps) -> Htm
 fn times_button(session: &Session<HistoryConfig>) -> Html {
     let editor = session.clone();
     let toggle_times = Callback::from(move |()| {
-        editor.change(false, |config| {
+        editor.change(UndoStep::New, |config| {
             let drawn = History::clone(&view_model::drawn(&config.history));
             config.set_history(History { is_timed: !config.history.is_timed, ..drawn }.into());
         });

@@ -4,6 +4,7 @@ use faultline_lab_kit::controls::{Controls, wrapper_classes};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::topics::delivery_semantics::{Plan, Step};
 use faultline_platform::browser;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
@@ -42,7 +43,7 @@ fn swap(session: &OnceSession, at: usize, [left, right]: [&Vec<Step>; 2]) -> Htm
     let onclick = {
         let session = session.clone();
         Callback::from(move |_: MouseEvent| {
-            session.change(false, move |config| config.plan.order = swapped(&config.plan, at));
+            session.change(UndoStep::New, move |config| config.plan.order = swapped(&config.plan, at));
             browser::focus(&format!("#swap-{at}"));
         })
     };

@@ -15,6 +15,7 @@ use faultline_model::topics::delivery_semantics::{
 };
 use faultline_platform::format::fixed;
 use faultline_ui::table::{head, row, table};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, hint, panel, paragraph};
 use faultline_viz::verdicts::guarantee_list;
 use yew::prelude::*;
@@ -101,7 +102,8 @@ fn event_log_tab(props: &OnceTabProps) -> Html {
     let selected = props.session.config.selected_run(runs);
     let button = |(at, run): (usize, &DeliveryRun)| {
         let session = props.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.change(false, move |config| config.select(at as u8)));
+        let onclick =
+            Callback::from(move |_: MouseEvent| session.change(UndoStep::New, move |config| config.select(at as u8)));
         let is_selected = std::ptr::eq(selected, run).to_string();
         html! {
             <li key={at}><button type="button" {onclick} aria-pressed={is_selected}>{ strings::line(plan, run) }</button></li>

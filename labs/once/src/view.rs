@@ -10,6 +10,7 @@ use faultline_lab_kit::rest::use_rest;
 use faultline_model::topics::delivery_semantics::table;
 use faultline_platform::content::ViewOption;
 use faultline_ui::lazy::RenderFn;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::caption::caption;
@@ -73,13 +74,13 @@ fn use_picture(session: &Session<OnceConfig>, vm: &PictureVm, reveal: Reveal, is
     let on_move = is_movable.then(|| {
         let session = session.clone();
         let rows: Vec<u8> = vm.points.iter().map(|point| point.row).collect();
-        Callback::from(move |(index, is_gesture): (usize, bool)| {
+        Callback::from(move |(index, undo_step): (usize, UndoStep)| {
             let row = rows[index];
-            session.change(is_gesture, move |config| config.select(row));
+            session.change(undo_step, move |config| config.select(row));
         })
     });
 
-    let on_point = on_move.as_ref().map(|on_move| on_move.reform(|index| (index, false)));
+    let on_point = on_move.as_ref().map(|on_move| on_move.reform(|index| (index, UndoStep::New)));
     let picture = svg::render(vm, is_narrow, on_point.as_ref());
     use_crash_drag(picture, &svg::crash_points(vm, is_narrow), on_move)
 }

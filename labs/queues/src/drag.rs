@@ -4,6 +4,7 @@ use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, inde
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::settings::service_inputs::to_ms;
 use faultline_model::units::tick::Tick;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::playback::Playhead;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;
@@ -60,7 +61,8 @@ impl ArrivalDrag {
                 }
                 (Phase::Move, Some(grip)) => {
                     let to_ms = (layout.ms_at(x + grip.offset) + SNAP_MS / 2) / SNAP_MS * SNAP_MS;
-                    let has_moved = mover.move_arrival(grip.index, to_ms, grip.has_moved) || grip.has_moved;
+                    let has_moved =
+                        mover.move_arrival(grip.index, to_ms, UndoStep::same_if(grip.has_moved)) || grip.has_moved;
                     Some(Grip { has_moved, ..grip })
                 }
                 _ => None,
@@ -87,8 +89,7 @@ fn on_key(mover: Mover) -> Callback<KeyboardEvent> {
         };
         if let Some(to_ms) = to_ms {
             event.prevent_default();
-            let is_gesture = false;
-            mover.move_arrival(index, to_ms, is_gesture);
+            mover.move_arrival(index, to_ms, UndoStep::New);
         }
     })
 }
@@ -107,14 +108,14 @@ impl Mover {
     }
 
     /// Moves an arrival, but not out of the second. Returns whether that changed anything.
-    fn move_arrival(&self, index: usize, to_ms: i32, is_gesture: bool) -> bool {
+    fn move_arrival(&self, index: usize, to_ms: i32, undo_step: UndoStep) -> bool {
         let to_ms = to_ms.clamp(0, PERIOD_MS as i32);
         if self.arrival_ms(index).is_none_or(|now| now == to_ms) {
             return false;
         }
         // The effect of the move may lie beyond the playhead.
         self.playhead.seek(Tick(u64::MAX));
-        self.session.change(is_gesture, move |config| {
+        self.session.change(undo_step, move |config| {
             if index < config.count.into() {
                 config.presses.apply(Press::Move { index, to_ms: to_ms as u32 });
             }

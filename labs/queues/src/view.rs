@@ -17,6 +17,7 @@ use faultline_ui::lazy::RenderFn;
 use faultline_ui::memo::Identity;
 use faultline_ui::term::with_terms;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::playback::player::clip_clock;
 use faultline_viz::playback::{Playhead, animated, use_clip};
 use yew::prelude::*;
@@ -158,7 +159,7 @@ impl RunView<'_> {
     fn on_load(&self) -> Option<Callback<u16>> {
         let session = self.session.clone();
         let is_free = !session.mode().is_asking() && !session.access.locks("busy") && session.config.arrivals.is_none();
-        let set = move |busy: u16| session.set("busy", InputValue { text: busy.to_string(), is_gesture: false });
+        let set = move |busy: u16| session.set("busy", InputValue { text: busy.to_string(), undo_step: UndoStep::New });
         is_free.then(|| Callback::from(set))
     }
 }

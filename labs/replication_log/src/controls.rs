@@ -4,6 +4,7 @@ use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::switch_field::setting_switch;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_platform::query_values::choice_name;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::select;
 use yew::prelude::*;
 
@@ -30,7 +31,7 @@ fn examples(session: &Session<LogConfig>) -> Html {
     let session = session.clone();
     let on_select = Callback::from(move |id: String| {
         if let Some(example) = Example::find(&id) {
-            session.change(false, |config| example.load(config));
+            session.change(UndoStep::New, |config| example.load(config));
         }
     });
     select(strings::SCRIPT_LABEL, options, loaded.map_or("", |example| example.id), on_select)

@@ -8,6 +8,7 @@ use faultline_lab_kit::rest::use_rest;
 use faultline_platform::browser;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::term::with_emphasis;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::caption::caption;
@@ -82,5 +83,8 @@ fn offers(session: &Session<LogConfig>) -> Offers {
     let writes =
         Write::offered(&session.config).into_iter().map(|write| (write, write.name(&session.config))).collect();
     let session = session.clone();
-    Offers { writes, on_press: Callback::from(move |write: Write| session.change(false, move |it| write.append(it))) }
+    Offers {
+        writes,
+        on_press: Callback::from(move |write: Write| session.change(UndoStep::New, move |it| write.append(it))),
+    }
 }

@@ -3,6 +3,7 @@
 use faultline_lab_kit::editing::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::topics::storage::power_cut::Block;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;
 
@@ -59,13 +60,15 @@ fn nudge(session: &Session<SavedConfig>, event: &KeyboardEvent) {
     let Some(by) = arrow_step(event) else { return };
 
     event.prevent_default();
-    session.change(false, move |config| {
+    session.change(UndoStep::New, move |config| {
         move_handle(config, handle, position(config, handle).saturating_add_signed(by as isize));
     });
 }
 
 fn toggle_arrival(session: &Session<SavedConfig>, block: Block) {
-    session.change(false, move |config| config.arrived = Some(Snapshot::new(config).arrived_after_toggling(block)));
+    session.change(UndoStep::New, move |config| {
+        config.arrived = Some(Snapshot::new(config).arrived_after_toggling(block))
+    });
 }
 
 /// Applies a pointer event, and returns the drag that is then in progress.
@@ -81,7 +84,7 @@ fn follow(session: &Session<SavedConfig>, geometry: &Geometry, held: Option<Drag
     if to.min(session.config.order.steps.len() - 1) == position(&session.config, handle) {
         return Some(drag);
     }
-    session.change(drag.has_moved, move |config| move_handle(config, handle, to));
+    session.change(UndoStep::same_if(drag.has_moved), move |config| move_handle(config, handle, to));
     Some(Drag { has_moved: true, ..drag })
 }
 

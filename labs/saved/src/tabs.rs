@@ -17,6 +17,7 @@ use faultline_platform::content::Inline;
 use faultline_platform::format::{self, fixed};
 use faultline_ui::sortable_list::sortable_list;
 use faultline_ui::table::{head, row, table};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, paragraph, placeholder};
 use faultline_viz::verdicts::guarantee_list;
 use yew::prelude::*;
@@ -92,7 +93,7 @@ fn step_list(session: &Session<SavedConfig>) -> Html {
     let names: Vec<&[Inline]> = names.iter().map(Vec::as_slice).collect();
     let session = session.clone();
     let on_move = Callback::from(move |by: [usize; 2]| {
-        session.change(false, move |config| config.reorder(config.order.moved(by)));
+        session.change(UndoStep::New, move |config| config.reorder(config.order.moved(by)));
     });
     html! {
         <Lockable setting="order">
@@ -150,7 +151,7 @@ fn total_text(plan: &Plan, crash_points: &[CrashPoint]) -> String {
 
 fn cut_button(session: &Session<SavedConfig>, at: usize, label: String, is_selected: bool) -> Html {
     let session = session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.change(false, move |config| config.move_cut(at)));
+    let onclick = Callback::from(move |_: MouseEvent| session.change(UndoStep::New, move |config| config.move_cut(at)));
     html! {
         <li key={at}>
             <button type="button" {onclick} aria-pressed={is_selected.to_string()}>{ label }</button>

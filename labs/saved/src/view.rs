@@ -12,6 +12,7 @@ use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::use_rest;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::term::with_emphasis;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
@@ -72,7 +73,7 @@ fn program_menu(session: &Session<SavedConfig>) -> Html {
     let session = session.clone();
     let on_select = Callback::from(move |text: String| {
         let Ok(order) = StepOrder::parse(&text) else { return };
-        session.change(false, move |config| {
+        session.change(UndoStep::New, move |config| {
             config.reorder(order);
             config.cut_after = None;
         });
@@ -86,7 +87,7 @@ fn moment_switch(session: &Session<SavedConfig>) -> Html {
     let session = session.clone();
     let on_choose = Callback::from(move |nth: usize| {
         if Some(nth) != current {
-            session.change(false, move |config| config.set_moment(MOMENTS[nth].1));
+            session.change(UndoStep::New, move |config| config.set_moment(MOMENTS[nth].1));
         }
     });
     html! { <div data-setting="moment">{ switch_field(strings::MOMENT_LABEL, &names, current, on_choose) }</div> }
@@ -98,7 +99,8 @@ fn outcome_button(session: &Session<SavedConfig>, snapshot: &Snapshot) -> Html {
     let n = snapshot.disks().len();
     let onclick = (n > 1).then(|| {
         Callback::from(move |_: MouseEvent| {
-            session.change(false, |config| config.arrived = Some(Snapshot::new(config).arrived_in_next_outcome()));
+            session
+                .change(UndoStep::New, |config| config.arrived = Some(Snapshot::new(config).arrived_in_next_outcome()));
         })
     });
     html! {

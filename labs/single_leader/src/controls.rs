@@ -8,6 +8,7 @@ use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_platform::query_values::choice_name;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, hint, panel, placeholder, select};
 use faultline_viz::names::Names;
 use yew::prelude::*;
@@ -56,7 +57,7 @@ pub fn reader_list(session: &LeaderSession) -> Html {
 
     let class = wrapper_classes(session, "reader");
     let session = session.clone();
-    let on_select = Callback::from(move |text| session.set("reader", InputValue { text, is_gesture: false }));
+    let on_select = Callback::from(move |text| session.set("reader", InputValue { text, undo_step: UndoStep::New }));
     html! { <div {class} data-setting="reader">{ select(strings::READER_LABEL, options.into(), selected, on_select) }</div> }
 }
 

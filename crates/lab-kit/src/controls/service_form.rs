@@ -4,6 +4,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::number::Quantity;
 use faultline_ui::inline_input::InlineInput;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{button, client_only, dynamic_text, hint, panel, placeholder, select_options};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -54,7 +55,7 @@ pub fn own_numbers<C: Config>(session: &Session<C>) -> Html {
 fn activate_button<C: Config>(session: &Session<C>, inputs: &'static ServiceInputs<C>) -> Html {
     let session = session.clone();
     let on_begin = Callback::from(move |_| {
-        session.change(false, inputs.activate);
+        session.change(UndoStep::New, inputs.activate);
         // The button disappears, so move the focus to the first input of the sentence.
         browser::focus_after_render(".own-numbers input".to_owned(), browser::focus_into_view);
     });
@@ -94,8 +95,8 @@ fn arrivals_blank<C: Config>(session: &Session<C>, lens: &'static Lens<C, Option
     let Some(arrivals) = (lens.get)(&session.config) else { return placeholder() };
 
     let session = session.clone();
-    let on_change = Callback::from(move |(arrivals, is_gesture)| {
-        session.change(is_gesture, move |config| (lens.set)(config, Some(arrivals)));
+    let on_change = Callback::from(move |(arrivals, undo_step)| {
+        session.change(undo_step, move |config| (lens.set)(config, Some(arrivals)));
     });
     lockable(LOAD, arrival_inputs(arrivals, on_change))
 }
@@ -113,8 +114,8 @@ fn number_blank<C: Config>(
     };
 
     let session = session.clone();
-    let on_change = Callback::from(move |(number, is_gesture): (u32, bool)| {
-        session.change(is_gesture, move |config| set(config, number));
+    let on_change = Callback::from(move |(number, undo_step): (u32, UndoStep)| {
+        session.change(undo_step, move |config| set(config, number));
     });
     lockable(key, html! { <InlineInput name={blank_name::<C>(key)} {unit} range={*range} {number} {on_change} /> })
 }
@@ -129,8 +130,8 @@ fn duration_blank<C: Config>(
     let range = range_ms.map(|ms| ms * 1_000);
 
     let session = session.clone();
-    let on_change = Callback::from(move |(micros, is_gesture): (u32, bool)| {
-        session.change(is_gesture, move |config| (lens.set)(config, Tick::from_micros(micros.into())));
+    let on_change = Callback::from(move |(micros, undo_step): (u32, UndoStep)| {
+        session.change(undo_step, move |config| (lens.set)(config, Tick::from_micros(micros.into())));
     });
     let input = html! {
         <InlineInput name={blank_name::<C>(key)} quantity={Quantity::Duration} decimals=3 {range} number={micros}
@@ -150,11 +151,11 @@ fn blank_name<C: Config>(key: &str) -> &'static str {
 
 /// Renders the words "300 requests a second", with a field and a choice of unit. `on_change` also receives whether
 /// the change continues a burst of typing.
-fn arrival_inputs(arrivals: Arrivals, on_change: Callback<(Arrivals, bool)>) -> Html {
-    let on_number = on_change.reform(move |(hundredths, is_gesture)| (Arrivals { hundredths, ..arrivals }, is_gesture));
+fn arrival_inputs(arrivals: Arrivals, on_change: Callback<(Arrivals, UndoStep)>) -> Html {
+    let on_number = on_change.reform(move |(hundredths, undo_step)| (Arrivals { hundredths, ..arrivals }, undo_step));
     let on_unit = on_change.reform(move |event: Event| {
         let is_per_minute = event.target_unchecked_into::<HtmlSelectElement>().value() == "minute";
-        (Arrivals { is_per_minute, ..arrivals }, false)
+        (Arrivals { is_per_minute, ..arrivals }, UndoStep::New)
     });
     let (name, unit) =
         if arrivals.is_per_minute { ("Requests per minute", "minute") } else { ("Requests per second", "second") };

@@ -1,6 +1,7 @@
 //! A labelled row of buttons among a lab's controls. A lab that uses it imports `static/css/switch_field.css`.
 
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::wrapper_classes;
@@ -30,7 +31,8 @@ pub fn setting_switch<C: Config>(
     let current = values.iter().position(|value| value == current);
     let class = wrapper_classes(session, key);
     let session = session.clone();
-    let on_choose =
-        Callback::from(move |nth: usize| session.set(key, InputValue { text: values[nth].clone(), is_gesture: false }));
+    let on_choose = Callback::from(move |nth: usize| {
+        session.set(key, InputValue { text: values[nth].clone(), undo_step: UndoStep::New })
+    });
     html! { <div {class} data-setting={key}>{ switch_field(label, &names, current, on_choose) }</div> }
 }

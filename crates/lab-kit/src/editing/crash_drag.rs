@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::crash_points::CrashPoints;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;
@@ -12,10 +13,10 @@ use super::drag_surface::{Phase, Pointer, index_in, use_drag_surface};
 /// The attribute of the parts at which a drag of the crash can begin.
 const HANDLE: &str = "data-handle";
 
-/// Wraps a picture whose crash can be dragged. `on_move` receives the index of the new point, and whether the move
-/// continues a drag and so belongs to its undo step. Without it, the crash is fixed.
+/// Wraps a picture whose crash can be dragged. `on_move` receives the index of the new point and its undo step.
+/// Without it, the crash is fixed.
 #[hook]
-pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callback<(usize, bool)>>) -> Html {
+pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callback<(usize, UndoStep)>>) -> Html {
     let surface = use_drag_surface();
     let drag = use_mut_ref(|| None::<bool>);
 
@@ -30,7 +31,7 @@ pub fn use_crash_drag(picture: Html, points: &CrashPoints, on_move: Option<Callb
 fn pointer_handler(
     points: &CrashPoints,
     drag: Rc<RefCell<Option<bool>>>,
-    on_move: Callback<(usize, bool)>,
+    on_move: Callback<(usize, UndoStep)>,
 ) -> Callback<Pointer> {
     let chosen = points.chosen.unwrap_or_default();
     let axis = usize::from(points.is_upright);
@@ -50,12 +51,12 @@ fn pointer_handler(
         let nearest = (0..stops.len()).min_by_key(|index| stops[*index].abs_diff(at[axis])).unwrap_or(chosen);
         drag.replace(Some(has_moved || nearest != chosen));
         if nearest != chosen {
-            on_move.emit((nearest, has_moved));
+            on_move.emit((nearest, UndoStep::same_if(has_moved)));
         }
     })
 }
 
-fn key_handler(points: &CrashPoints, on_move: Callback<(usize, bool)>) -> Callback<KeyboardEvent> {
+fn key_handler(points: &CrashPoints, on_move: Callback<(usize, UndoStep)>) -> Callback<KeyboardEvent> {
     let chosen = points.chosen.unwrap_or_default();
     let last = points.points.len() - 1;
 
@@ -69,7 +70,7 @@ fn key_handler(points: &CrashPoints, on_move: Callback<(usize, bool)>) -> Callba
 
         event.prevent_default();
         if to != chosen {
-            on_move.emit((to, false));
+            on_move.emit((to, UndoStep::New));
         }
     })
 }

@@ -2,6 +2,7 @@
 
 use faultline_model::sim::scenario::{Action as Fault, Step, parse_steps};
 use faultline_model::units::tick::Tick;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::playback::Place;
 
@@ -16,20 +17,19 @@ use crate::settings::setting::Config;
 impl<C: Config> PageState<C> {
     /// Adds a fault, a repair or a request. Doing what the story suggests counts as pressing its main button.
     pub(super) fn inject(&mut self, fault: Fault, place: Place) {
-        let is_gesture = false;
         if !self.scene().is_live() {
             let mut scene = with_scenario(self.scene(), |scenario| {
                 scenario.steps = forked(&scenario.steps, place.at, fault);
                 scenario.at = Some(place.at);
             });
             scene.clear_fingerprint();
-            return self.edit(scene, is_gesture);
+            return self.edit(scene, UndoStep::New);
         }
 
         let action = UserActionKind::Step(fault);
         match self.story_move(&action) {
             Some(story_move) => self.apply_move(story_move),
-            None => self.add_to_live_run(action, is_gesture, place),
+            None => self.add_to_live_run(action, UndoStep::New, place),
         }
     }
 
@@ -58,7 +58,7 @@ impl<C: Config> PageState<C> {
     }
 
     /// Adds an action just after the playhead. A run that has reached a [`Limit`] stays as it is.
-    pub(super) fn add_to_live_run(&mut self, action: UserActionKind, is_gesture: bool, place: Place) {
+    pub(super) fn add_to_live_run(&mut self, action: UserActionKind, undo_step: UndoStep, place: Place) {
         let at = next_tenth(place.at);
         let mut scene = with_scenario(self.scene(), |scenario| continue_from(scenario, place, at));
         scene.clear_fingerprint();
@@ -71,13 +71,13 @@ impl<C: Config> PageState<C> {
                 let index = scenario.steps.partition_point(|step| step.at <= at);
                 scenario.steps.insert(index, Step::once(at, fault));
             }),
-            UserActionKind::Set(key, value) => with_change(scene, SettingChange { at, key, value }, is_gesture),
+            UserActionKind::Set(key, value) => with_change(scene, SettingChange { at, key, value }, undo_step),
         };
 
         // The open goal may have locked the setting.
         if !self.mode().forbids(&config_at(self.scene(), at), &config_at(&scene, at)) {
             self.mark_for_undo(place);
-            self.edit(scene, is_gesture);
+            self.edit(scene, undo_step);
         }
     }
 
@@ -133,9 +133,9 @@ fn extend(scenario: &mut Scenario, to: Tick) {
 }
 
 /// Adds a timed change, if its value is valid then. A drag is coalesced into one change.
-fn with_change<C: Config>(scene: C, mut change: SettingChange, is_gesture: bool) -> C {
+fn with_change<C: Config>(scene: C, mut change: SettingChange, undo_step: UndoStep) -> C {
     let scene = with_scenario(&scene, |scenario| {
-        scenario.live.changes.pop_if(|last| is_gesture && last.key == change.key);
+        scenario.live.changes.pop_if(|last| undo_step == UndoStep::Same && last.key == change.key);
     });
 
     let mut changed = config_at(&scene, change.at);

@@ -27,6 +27,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, Answer, Exercise, LabExercises, OwnStory};
 use faultline_platform::embed;
 use faultline_platform::query::{self, QUERY_MAX, QueryWarning};
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::playback::Place;
 
 pub use self::access::{Access, FAULTS_KEY, Shown};
@@ -132,11 +133,11 @@ pub type Change<C> = Box<dyn FnOnce(&mut C)>;
 /// Anything that changes a [`PageState`].
 pub enum Action<C> {
     Move(Move),
-    /// Gives a setting a value in its URL form. Within a gesture (a drag) it joins the current undo step.
+    /// Gives a setting a value in its URL form.
     Set {
         key: &'static str,
         value: String,
-        is_gesture: bool,
+        undo_step: UndoStep,
         /// `None` on a page whose controls do not follow a playhead.
         at: Option<Place>,
     },
@@ -149,9 +150,9 @@ pub enum Action<C> {
     Pause(Place),
     /// Records that a live run has played to a time, and plays on.
     Advance(Tick),
-    /// Changes the scene in a way that is particular to a lab's editor. A gesture joins the current undo step.
+    /// Changes the scene in a way that is particular to a lab's editor.
     Edit {
-        is_gesture: bool,
+        undo_step: UndoStep,
         change: Change<C>,
     },
     /// Presses a part of the picture, with the playhead at `at`.
@@ -270,22 +271,21 @@ impl<C: Config> PageState<C> {
     fn apply(&mut self, action: Action<C>) {
         match action {
             Action::Move(pressed) => self.apply_move(pressed),
-            Action::Set { key, value, is_gesture, at } => self.set(key, value, is_gesture, at),
+            Action::Set { key, value, undo_step, at } => self.set(key, value, undo_step, at),
             Action::Inject { fault, at } => self.inject(fault, at),
             Action::Pause(place) => self.pause(place),
             Action::Advance(to) => self.advance(to),
-            Action::Edit { is_gesture, change } => {
+            Action::Edit { undo_step, change } => {
                 let mut scene = self.scene().clone();
                 scene.clear_fingerprint();
                 change(&mut scene);
-                self.edit(scene, is_gesture);
+                self.edit(scene, undo_step);
             }
             Action::Press { at, change } => self.press(at, change),
             Action::Restart(scene) => {
                 // A restart is exactly one cue, whether or not `edit` counts one.
                 let n_cues = self.n_cues + 1;
-                let is_gesture = false;
-                self.edit(scene, is_gesture);
+                self.edit(scene, UndoStep::New);
                 self.cause = Cause::Move;
                 self.n_cues = n_cues;
             }
@@ -329,13 +329,12 @@ impl<C: Config> PageState<C> {
         if may_run_change || scene::is_same(&scene, self.scene()) {
             self.history.present.scene = scene;
         } else if scene::live_until(&scene) == scene::live_until(self.scene()) {
-            let is_gesture = true;
-            self.edit(scene, is_gesture);
+            self.edit(scene, UndoStep::Same);
         }
     }
 
     /// Shows a scene that the user has made by hand. A gesture replaces the current screen, and adds no undo step.
-    fn edit(&mut self, scene: C, is_gesture: bool) {
+    fn edit(&mut self, scene: C, undo_step: UndoStep) {
         if scene == *self.scene() || self.mode().forbids(self.scene(), &scene) {
             return;
         }
@@ -352,7 +351,7 @@ impl<C: Config> PageState<C> {
             self.n_cues += 1;
         }
 
-        if is_gesture {
+        if undo_step == UndoStep::Same {
             self.history.present = Screen { scene, mode }
         } else {
             self.history.push(Screen { scene, mode })

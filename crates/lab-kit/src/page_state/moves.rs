@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Answer, Exercise};
+use faultline_ui::undo_step::UndoStep;
 
 use super::mode::ExerciseRef;
 use super::{Cause, Help, Mode, Move, PageState, Phase, Screen, scene};
@@ -160,8 +161,7 @@ impl<C: Config> PageState<C> {
 
     fn show_solution(&mut self) {
         if let Mode::Story { step: Exercise { solution: Some(solution), .. }, .. } = *self.mode() {
-            let is_gesture = false;
-            return self.edit(scene::parse(solution), is_gesture);
+            return self.edit(scene::parse(solution), UndoStep::New);
         }
         let Mode::Challenge { exercise, .. } = self.mode() else { return };
         let Some(solution) = &exercise.solution else { return };

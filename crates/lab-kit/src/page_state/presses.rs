@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use faultline_model::units::tick::Tick;
+use faultline_ui::undo_step::UndoStep;
 
 use super::{Mode, PageState, Phase, scene};
 use crate::settings::setting::Config;
@@ -60,8 +61,7 @@ impl<C: Config> PageState<C> {
 
         // Undo returns to the moment of the press.
         self.history.present.scene = scene::with_playhead(self.scene().clone(), at);
-        let is_gesture = false;
-        self.edit(scene::with_playhead(pressed, effect.end), is_gesture);
+        self.edit(scene::with_playhead(pressed, effect.end), UndoStep::New);
         self.n_cues += 1;
 
         // A press that completes a task opens its outcome, which has its own playhead and part of the run.

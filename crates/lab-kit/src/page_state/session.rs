@@ -12,6 +12,7 @@ use faultline_study::progress::activity::{self, Kind};
 use faultline_ui::memo::MemoKey;
 use faultline_ui::slider::Drag;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::cluster::actions::UserAction;
 use faultline_viz::playback::{PlaySegment, Playhead};
 use yew::prelude::*;
@@ -168,13 +169,13 @@ impl<C: Config> Session<C> {
     }
 
     /// Sets the setting `key` to a value in its URL form. [`PageState::reduce`] decides when that takes effect.
-    pub fn set(&self, key: &'static str, InputValue { text: value, is_gesture }: InputValue) {
-        self.dispatch(Action::Set { key, value, is_gesture, at: self.playhead.as_ref().map(Playhead::place) });
+    pub fn set(&self, key: &'static str, InputValue { text: value, undo_step }: InputValue) {
+        self.dispatch(Action::Set { key, value, undo_step, at: self.playhead.as_ref().map(Playhead::place) });
     }
 
     /// Replaces the scene. Undoable.
     pub fn edit(&self, next: C) {
-        self.change(false, move |config| *config = next);
+        self.change(UndoStep::New, move |config| *config = next);
     }
 
     /// Like [`Self::edit`], and plays a live run from its start even if the scene has not changed.
@@ -193,10 +194,9 @@ impl<C: Config> Session<C> {
         reveal_picture();
     }
 
-    /// Modifies the scene and clears the URL's trace fingerprint. A change within a gesture (a drag) joins the current
-    /// undo step; any other starts a new one.
-    pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut C) + 'static) {
-        self.dispatch(Action::Edit { is_gesture, change: Box::new(change) });
+    /// Modifies the scene and clears the URL's trace fingerprint.
+    pub fn change(&self, undo_step: UndoStep, change: impl FnOnce(&mut C) + 'static) {
+        self.dispatch(Action::Edit { undo_step, change: Box::new(change) });
     }
 
     /// Modifies view state that does not affect the run, such as the playhead. Adds no undo step and keeps the

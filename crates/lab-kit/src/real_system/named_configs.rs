@@ -3,6 +3,7 @@
 //! Choosing one sets the lab's ordinary settings, so a link does not depend on it.
 
 use faultline_platform::query::Query;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, select};
 use yew::{Callback, Html};
 
@@ -100,7 +101,9 @@ pub fn named_configs_panel<C: Config>(session: &Session<C>, configs: &'static [N
     let on_select = Callback::from(move |name: String| {
         let Some(named) = configs.iter().find(|named| named.name == name) else { return };
         // The comparison with the recordings checks that these values are valid.
-        session.change(false, |config| named.rows::<C>().for_each(|(row, value)| drop(row.value.read(config, value))));
+        session.change(UndoStep::New, |config| {
+            named.rows::<C>().for_each(|(row, value)| drop(row.value.read(config, value)))
+        });
     });
     let (selected, description) = current.map_or((CUSTOM, ""), |named| (named.name, named.description));
     panel("named-configs", TITLE, vec![select(LABEL, options, selected, on_select), hint(description)])

@@ -4,6 +4,7 @@ use faultline_model::reliability::block_diagram::Name;
 use faultline_model::reliability::mission::hours;
 use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::{in_hours, precise};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::placeholder;
 use faultline_viz::shapes::{circle, coord, path, spaced_text};
 use web_sys::Element;
@@ -221,7 +222,7 @@ fn on_drag(context: &EditorContext, plot: &Plot) -> Callback<PointerEvent> {
         let is_dragging = event.buttons() == 1 && (event.type_() == "pointerdown" || drag.get());
         let Some(step) = step_at(&event, width) else { return };
         if is_dragging {
-            on_step.emit((step, drag.replace(true)));
+            on_step.emit((step, UndoStep::same_if(drag.replace(true))));
         }
     })
 }

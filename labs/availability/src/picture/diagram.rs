@@ -4,6 +4,7 @@
 
 use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit, Name, Toward};
 use faultline_platform::browser;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::draw::{BoxText, block_shape, key, replica_id};
@@ -140,7 +141,7 @@ fn panel_press(context: &EditorContext, block: &BlockBox) -> Option<Callback<Mou
     Some(Callback::from(move |_| {
         let name = name.clone();
         let replica = replica.clone();
-        context.change(false, move |config| match (panel, replica) {
+        context.change(UndoStep::New, move |config| match (panel, replica) {
             (Panel::Solve, _) => config.solve = Some(name),
             (Panel::Replicas, _) => config.part = Some(name),
             (_, Some(id)) if config.crashed.contains(&id) => config.crashed.retain(|other| *other != id),

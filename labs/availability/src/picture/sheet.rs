@@ -12,6 +12,7 @@ use faultline_platform::content::ViewOption;
 use faultline_platform::digits::{in_hours, precise_percent};
 use faultline_platform::format::fixed;
 use faultline_ui::term::with_terms;
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use super::diagram::SELECTED_BLOCK;
@@ -107,7 +108,7 @@ impl Sheet {
         let on_restart = {
             let context = context.clone();
             Callback::from(move |_: MouseEvent| {
-                context.change(false, |config| config.crashed.clear());
+                context.change(UndoStep::New, |config| config.crashed.clear());
                 // The pressed button is about to be hidden.
                 browser::focus(SELECTED_BLOCK);
             })

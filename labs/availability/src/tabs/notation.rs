@@ -70,7 +70,7 @@ fn notation_field(context: &EditorContext) -> Html {
     let context = context.clone();
     let on_input = Callback::from(move |input: InputValue| {
         if let Ok(diagram) = input.text.parse() {
-            context.change(input.is_gesture, move |config| config.set_diagram(diagram));
+            context.change(input.undo_step, move |config| config.set_diagram(diagram));
         }
     });
 

@@ -12,6 +12,7 @@ use faultline_platform::format::{self, join_words, pluralise, significant};
 use faultline_platform::query_values::parse_percent;
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::table::{Row, head, row, table, text};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, paragraph, placeholder};
 use yew::prelude::*;
 
@@ -95,9 +96,9 @@ fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
     let beta = context.session.config.beta;
     let on_slide = {
         let context = context.clone();
-        Callback::from(move |(percent, is_gesture): (i32, bool)| {
+        Callback::from(move |(percent, undo_step): (i32, UndoStep)| {
             if let Ok(beta) = parse_percent(&percent.to_string()) {
-                context.change(is_gesture, move |config| config.beta = beta);
+                context.change(undo_step, move |config| config.beta = beta);
             }
         })
     };

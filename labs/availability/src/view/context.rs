@@ -6,6 +6,7 @@ use std::rc::Rc;
 use faultline_lab_kit::page_state::Mode;
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit};
+use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
 use crate::picture::highlight::Highlights;
@@ -50,13 +51,13 @@ impl EditorContext {
         let context = self.clone();
         Callback::from(move |()| {
             let diagram = context.session.config.diagram.clone();
-            context.change(true, move |config| config.set_diagram(diagram));
+            context.change(UndoStep::Same, move |config| config.set_diagram(diagram));
         })
     }
 
     /// Changes the configuration.
-    pub fn change(&self, is_gesture: bool, change: impl FnOnce(&mut AvailabilityConfig) + 'static) {
-        self.session.change(is_gesture, change);
+    pub fn change(&self, undo_step: UndoStep, change: impl FnOnce(&mut AvailabilityConfig) + 'static) {
+        self.session.change(undo_step, change);
     }
 
     pub fn is_play(&self) -> bool {

@@ -14,6 +14,7 @@ use faultline_platform::query_values::{parse_builtin, parse_percent};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::term::with_terms;
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
@@ -119,9 +120,9 @@ pub fn availability_fields(context: &EditorContext) -> Html {
     };
 
     let on_input = on_percent(context, names);
-    let on_slide = on_input.reform(|(stop, is_gesture): (i32, bool)| InputValue {
+    let on_slide = on_input.reform(|(stop, undo_step): (i32, UndoStep)| InputValue {
         text: STOPS.get(stop as usize).copied().unwrap_or_default().to_owned(),
-        is_gesture,
+        undo_step,
     });
     // The field is empty while the components differ.
     let validate: Validator = Rc::new(|text| match text.trim() {
@@ -166,7 +167,7 @@ fn on_percent(context: &EditorContext, names: Vec<Name>) -> Callback<InputValue>
     let context = context.clone();
     Callback::from(move |input: InputValue| {
         let names = names.clone();
-        context.change(input.is_gesture, move |config| config.rate(&names, |old| with_percent(old, &input.text)));
+        context.change(input.undo_step, move |config| config.rate(&names, |old| with_percent(old, &input.text)));
     })
 }
 

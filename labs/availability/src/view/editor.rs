@@ -13,6 +13,7 @@ use faultline_platform::number::Quantity;
 use faultline_platform::query_values::{parse_builtin, parse_count};
 use faultline_ui::icon::{self, icon};
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, placeholder, select, tool_button};
 use yew::prelude::*;
 
@@ -277,7 +278,7 @@ fn mode_select(context: &EditorContext, name: &Name, spec: &Spec, current: Input
         let Some(mode) = InputMode::ALL.into_iter().find(|mode| mode.id() == id) else { return };
         let config = &context.session.config;
         let text = mode.format(&spec, config.mttr, config.calendar);
-        set_rating(&context, &name, InputValue { text, is_gesture: false });
+        set_rating(&context, &name, InputValue { text, undo_step: UndoStep::New });
     });
 
     let options = InputMode::ALL.map(|mode| (mode.id().to_owned(), input_mode(mode).to_owned())).to_vec();
@@ -330,7 +331,7 @@ fn renaming(diagram: &Diagram, from: &Name, text: &str) -> Result<Edit, String> 
 
 fn set_rating(context: &EditorContext, name: &Name, input: InputValue) {
     let name = name.clone();
-    context.change(input.is_gesture, move |config| config.rate(&[name], |_| input.text.parse().ok()));
+    context.change(input.undo_step, move |config| config.rate(&[name], |_| input.text.parse().ok()));
 }
 
 /// Renders the field for the availability or the lifetime.

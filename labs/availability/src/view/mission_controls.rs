@@ -13,6 +13,7 @@ use faultline_platform::number::{self, NumberError, Quantity};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::term::with_terms;
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
@@ -78,11 +79,11 @@ pub fn rounded_time(hours: f64, n: u32) -> Tick {
 }
 
 /// Returns a callback that sets the mission time to a step of the time axis, which ends at `end` hours.
-pub fn on_time_step(context: &EditorContext, end: f64) -> Callback<(i32, bool)> {
+pub fn on_time_step(context: &EditorContext, end: f64) -> Callback<(i32, UndoStep)> {
     let context = context.clone();
-    Callback::from(move |(step, is_gesture): (i32, bool)| {
+    Callback::from(move |(step, undo_step): (i32, UndoStep)| {
         let time = rounded_time(end * f64::from(step.clamp(1, N_STEPS)) / f64::from(N_STEPS), 4);
-        context.change(is_gesture, move |config| config.set_mission_in_hours(time));
+        context.change(undo_step, move |config| config.set_mission_in_hours(time));
     })
 }
 
@@ -153,9 +154,9 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
         Slider { id: "life", label, min: 0, max: LIVES.len() as i32 - 1, value: position.to_string(), value_text };
 
     let on_input = on_life(context, names);
-    let on_slide = on_input.reform(|(stop, is_gesture): (i32, bool)| InputValue {
+    let on_slide = on_input.reform(|(stop, undo_step): (i32, UndoStep)| InputValue {
         text: LIVES.get(stop as usize).map(u64::to_string).unwrap_or_default(),
-        is_gesture,
+        undo_step,
     });
     // The field is empty while the components differ.
     let validate: Validator = Rc::new(|text| match text.trim() {
@@ -194,7 +195,7 @@ fn on_life(context: &EditorContext, names: Vec<Name>) -> Callback<InputValue> {
     Callback::from(move |input: InputValue| {
         let Ok(new) = parse_life(&input.text) else { return };
         let names = names.clone();
-        context.change(input.is_gesture, move |config| config.rate(&names, |old| Some(keeping_mttr(old, &new))));
+        context.change(input.undo_step, move |config| config.rate(&names, |old| Some(keeping_mttr(old, &new))));
     })
 }
 

@@ -8,6 +8,7 @@ use faultline_model::reliability::mission::Mission;
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Tick;
 use faultline_ui::term::with_terms;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;
 
@@ -100,7 +101,7 @@ fn conversion_note(context: &EditorContext) -> Option<Html> {
     let context = context.clone();
     let onclick = Callback::from(move |_| {
         let names = names.clone();
-        context.change(false, move |config| config.rate(&names, as_fixed_probability));
+        context.change(UndoStep::New, move |config| config.rate(&names, as_fixed_probability));
     });
     Some(html! {
         <Lockable setting="d">

@@ -5,6 +5,7 @@ use faultline_model::reliability::block_diagram::standby::STANDBY_UNITS_MAX;
 use faultline_model::reliability::block_diagram::{Block, BlockPath, ComponentRef, Diagram, Edit, Edited, Name};
 use faultline_platform::query_values::parse_builtin;
 use faultline_ui::icon::{self, icon};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, placeholder};
 use yew::prelude::*;
 
@@ -126,7 +127,7 @@ fn crash_tool(context: &EditorContext, name: &Name) -> Html {
     let name = name.clone();
     let onclick = Callback::from(move |_| {
         let name = name.clone();
-        context.change(false, move |config| crash_or_restart(config, &name));
+        context.change(UndoStep::New, move |config| crash_or_restart(config, &name));
     });
     tool.view(true, onclick)
 }

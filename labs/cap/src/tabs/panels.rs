@@ -12,6 +12,7 @@ use faultline_model::sim::scenario::parse_steps;
 use faultline_model::units::tick::Tick;
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::table::{Row, head, row, table};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{button, dynamic_text, hint, panel, paragraph, select, status};
 use yew::prelude::*;
 
@@ -113,9 +114,9 @@ fn timeout_slider(session: &Session<CapConfig>) -> Html {
     };
 
     let own = session.clone();
-    let on_slide = Callback::from(move |(ms, is_gesture): (i32, bool)| {
+    let on_slide = Callback::from(move |(ms, undo_step): (i32, UndoStep)| {
         let timeout = Tick::from_millis(u64::from(ms.unsigned_abs()));
-        own.change(is_gesture, move |config| config.timeout = timeout);
+        own.change(undo_step, move |config| config.timeout = timeout);
     });
     slider(field, &session.drag, on_slide)
 }

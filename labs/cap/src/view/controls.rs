@@ -10,6 +10,7 @@ use faultline_lab_kit::page_state::session::Session;
 use faultline_model::sim::scenario::Action;
 use faultline_platform::content::ViewOption;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::cluster::view_model::NEVER;
 use yew::prelude::*;
 
@@ -56,7 +57,7 @@ fn system_option(session: &Session<CapConfig>, name: &'static str, value: &'stat
 
     let session = session.clone();
     let onchange =
-        Callback::from(move |_| session.set("side", InputValue { text: value.to_owned(), is_gesture: false }));
+        Callback::from(move |_| session.set("side", InputValue { text: value.to_owned(), undo_step: UndoStep::New }));
     RadioOption { name, checked: shown == show.sides(), onchange }
 }
 

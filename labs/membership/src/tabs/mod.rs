@@ -19,6 +19,7 @@ use faultline_model::sim::scenario::{Action, HoldTarget, Links};
 use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 use faultline_platform::format::seconds;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{client_only, dynamic_text, hint, panel, placeholder};
 use faultline_viz::fault_menu::{MenuOptions, Selection};
 use faultline_viz::fault_state::ClusterState;
@@ -209,7 +210,7 @@ fn hold_button(page: &ClusterTabProps<MembershipConfig>, system: &System, replic
     let onclick = Callback::from(move |_: MouseEvent| {
         let playhead = playhead.clone();
         let action = action.clone();
-        session.change(false, move |config| {
+        session.change(UndoStep::New, move |config| {
             let scenario = config.scenario_mut();
             scenario.steps = forked(&scenario.steps, playhead.at, action);
             scenario.at = Some(playhead.at);

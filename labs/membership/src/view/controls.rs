@@ -12,6 +12,7 @@ use faultline_platform::content::{self, ViewOption};
 use faultline_platform::format::{compact_percent, fixed, format_thousands, milliseconds};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
@@ -90,8 +91,8 @@ fn timeout_slider(session: &Session<MembershipConfig>, n_losses: u32) -> Html {
     let interval = session.config.interval;
     let on_slide = {
         let session = session.clone();
-        Callback::from(move |(n, is_gesture): (i32, bool)| {
-            session.set("silence", InputValue { text: timeout_for(interval, n.unsigned_abs()).compact(), is_gesture });
+        Callback::from(move |(n, undo_step): (i32, UndoStep)| {
+            session.set("silence", InputValue { text: timeout_for(interval, n.unsigned_abs()).compact(), undo_step });
         })
     };
     let field = Slider {

@@ -13,6 +13,7 @@ use faultline_model::units::prng::{Fnv1a, base32_id};
 use faultline_platform::browser::{IS_BROWSER, storage};
 use faultline_platform::query::truncate;
 use faultline_ui::notice::notice;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, placeholder};
 use yew::prelude::*;
 
@@ -164,8 +165,9 @@ const IMPORT_LINK_HINT: &str = "This list is too long for a link. The link carri
 /// Renders the import panel with a summary of the imported keys.
 pub fn import_panel(state: &PlacementState) -> Html {
     let session = state.session.clone();
-    let on_import =
-        Callback::from(move |import: KeyImport| session.change(false, move |config| apply_import(config, import)));
+    let on_import = Callback::from(move |import: KeyImport| {
+        session.change(UndoStep::New, move |config| apply_import(config, import))
+    });
     let text = state.config().import_text.clone();
     let summary = match lookup(state.config()) {
         Some(user_keys) => import_report(&user_keys.imported, user_keys.keys.len()),

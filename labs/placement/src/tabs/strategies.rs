@@ -4,6 +4,7 @@ use faultline_lab_kit::layout::LabLayout;
 use faultline_model::partitioning::placement::strategy::Strategy;
 use faultline_platform::format;
 use faultline_platform::format::format_thousands;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, hint, paragraph, placeholder};
 use yew::prelude::*;
 
@@ -81,7 +82,7 @@ fn strategy_row(state: &PlacementState, outcome: &StrategyOutcome, measures: &[M
         if is_large {
             session.update_view_state(move |config| config.strategy = strategy)
         } else {
-            session.change(false, move |config| {
+            session.change(UndoStep::New, move |config| {
                 config.example.show_keys(None);
                 config.strategy = strategy;
             })

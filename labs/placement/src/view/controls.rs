@@ -5,6 +5,7 @@ use faultline_lab_kit::controls::{Controls, field, fields};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_platform::format::with_percent_sign;
 use faultline_ui::slider::{Slider, slider};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, placeholder};
 use yew::prelude::*;
 
@@ -39,8 +40,8 @@ fn skew_slider(session: &PlacementSession) -> Html {
     };
     let on_slide = {
         let session = session.clone();
-        Callback::from(move |(number, is_gesture): (i32, bool)| {
-            session.change(is_gesture, move |config| match access {
+        Callback::from(move |(number, undo_step): (i32, UndoStep)| {
+            session.change(undo_step, move |config| match access {
                 AccessKind::Celebrity => config.percent = number as u8,
                 _ => config.zipf = number as u16 * ZIPF_STEP,
             });

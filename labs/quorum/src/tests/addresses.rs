@@ -4,6 +4,7 @@ use faultline_lab_kit::page_state::{Action, HostOptions, Move, PageState, scene}
 use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_tests::page::{open, press, set};
 use faultline_platform::content;
+use faultline_ui::undo_step::UndoStep;
 
 use crate::QuorumConfig;
 
@@ -20,7 +21,7 @@ fn quorum_with_lock(key: &str, query: &str) -> PageState<QuorumConfig> {
 #[test]
 fn a_drag_is_one_undo_step_and_navigation_can_be_undone() {
     let drag = |state: &PageState<QuorumConfig>, n: u8| {
-        state.reduce(Action::Edit { is_gesture: true, change: Box::new(move |config| config.n = n) })
+        state.reduce(Action::Edit { undo_step: UndoStep::Same, change: Box::new(move |config| config.n = n) })
     };
     let dragged = drag(&drag(&set(&open("r=1"), "n", "4"), 5), 6);
     assert_eq!(press(&dragged, Move::Undo).to_query(), "r=1");

@@ -4,6 +4,7 @@ use faultline_lab_kit::controls::{Controls, fields};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_lab_kit::settings::setting::Config;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;
 
@@ -58,7 +59,7 @@ pub fn rule_list(session: &Session<RaftConfig>) -> Html {
         for (nth, key) in changed.enumerate() {
             let text = if *key == chosen { "off" } else { "on" }.to_owned();
             // All changes are one undo step.
-            session.set(key, InputValue { text, is_gesture: nth > 0 });
+            session.set(key, InputValue { text, undo_step: UndoStep::same_if(nth > 0) });
         }
     });
     html! { <div {class} data-setting={RULE_KEYS}>{ select("Rule to switch off", options, &selected, on_select) }</div> }

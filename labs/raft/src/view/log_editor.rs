@@ -10,6 +10,7 @@ use faultline_model::sim::scenario::{Action, Step};
 use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_ui::term::with_terms;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, message, select};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -89,8 +90,8 @@ impl Editor {
         self.draft.as_ref().and_then(|(server, text)| with_text(&self.logs, *server, text).err())
     }
 
-    fn set_logs(&self, logs: InitialLogs, is_gesture: bool) {
-        self.session.change(is_gesture, move |config| config.set_logs(Some(logs)));
+    fn set_logs(&self, logs: InitialLogs, undo_step: UndoStep) {
+        self.session.change(undo_step, move |config| config.set_logs(Some(logs)));
     }
 
     /// Returns a click handler that changes one server's log.
@@ -101,8 +102,7 @@ impl Editor {
             let mut log = editor.logs.log(server).to_vec();
             change(&mut log);
             logs.set_log(server, &log);
-            let is_gesture = false;
-            editor.set_logs(logs, is_gesture);
+            editor.set_logs(logs, UndoStep::New);
         })
     }
 
@@ -192,7 +192,7 @@ impl Editor {
             let parsed = with_text(&editor.logs, server, &text);
             let is_done = parsed.is_ok() && event.input_type() == "insertFromPaste";
             if let Ok(logs) = parsed {
-                editor.set_logs(logs, editor.draft.is_some());
+                editor.set_logs(logs, UndoStep::same_if(editor.draft.is_some()));
             }
             editor.draft.set((!is_done).then_some((server, text)));
         });
@@ -262,9 +262,8 @@ impl Editor {
         let own = EXAMPLES.iter().all(|(logs, _)| *logs != current).then_some((current.as_str(), "Your own logs"));
         let options =
             EXAMPLES.iter().copied().chain(own).map(|(logs, name)| (logs.to_owned(), name.to_owned())).collect();
-        let is_gesture = false;
         let on_select = Callback::from(move |text: String| {
-            text.parse().into_iter().for_each(|logs| editor.set_logs(logs, is_gesture))
+            text.parse().into_iter().for_each(|logs| editor.set_logs(logs, UndoStep::New))
         });
         html! { <div key="example" class="setting">{ select("Example", options, &current, on_select) }</div> }
     }

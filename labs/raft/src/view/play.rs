@@ -14,6 +14,7 @@ use faultline_platform::format::{milliseconds, rounded_ms};
 use faultline_ui::icon;
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::button;
 use yew::prelude::*;
 
@@ -71,8 +72,8 @@ fn jitter_slider(session: &Session<RaftConfig>) -> Html {
     };
 
     let changed = session.clone();
-    let on_slide = Callback::from(move |(millis, is_gesture): (i32, bool)| {
-        changed.set("spread", InputValue { text: format!("{millis}ms"), is_gesture });
+    let on_slide = Callback::from(move |(millis, undo_step): (i32, UndoStep)| {
+        changed.set("spread", InputValue { text: format!("{millis}ms"), undo_step });
     });
     html! { <div class="setting" data-setting="spread">{ slider(props, &session.drag, on_slide) }</div> }
 }

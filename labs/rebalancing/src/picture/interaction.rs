@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::page_state::session::Session;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::hash_ring::is_near;
 use faultline_viz::shapes::arrow_step;
 use yew::prelude::*;
@@ -65,7 +66,7 @@ impl Interaction {
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if let Some((index, step)) = index_in(&event, "data-handle").zip(arrow_step(&event)) {
                 event.prevent_default();
-                session.change(event.repeat(), move |config| {
+                session.change(UndoStep::same_if(event.repeat()), move |config| {
                     config.positions[index] = photos::next_free(config, config.positions[index], step > 0);
                 });
             }
@@ -86,7 +87,7 @@ fn follow(
         (Phase::Down, _) => Some(grip_at(pointer)),
         (Phase::Move, Some(Grip::Token { index, has_moved })) => {
             let position = ring_geometry(vm, frame)?.position_at(pointer.at) as u16;
-            let moves_now = move_token(session, index, position, has_moved);
+            let moves_now = move_token(session, index, position, UndoStep::same_if(has_moved));
             Some(Grip::Token { index, has_moved: has_moved || moves_now })
         }
         (Phase::Move, grip) => grip,
@@ -126,23 +127,23 @@ fn press(session: &RebalancingSession, vm: &ViewModel, frame: &PictureFrame, at:
             let gap = config.positions[*index].abs_diff(position);
             gap.min(photos::N_POSITIONS - gap)
         };
-        move_token(session, (0..config.vnodes.into()).min_by_key(gap).unwrap_or_default(), position, false);
+        move_token(session, (0..config.vnodes.into()).min_by_key(gap).unwrap_or_default(), position, UndoStep::New);
     } else if let Some(photo) = photo_at(vm, frame, at) {
         select(session, photo);
     }
 }
 
 /// Moves one of E's tokens. Returns whether the position was free.
-fn move_token(session: &RebalancingSession, index: usize, position: u16, is_gesture: bool) -> bool {
+fn move_token(session: &RebalancingSession, index: usize, position: u16, undo_step: UndoStep) -> bool {
     let is_free = photos::is_free(&session.config, position);
     if is_free {
-        session.change(is_gesture, move |config| config.positions[index] = position);
+        session.change(undo_step, move |config| config.positions[index] = position);
     }
     is_free
 }
 
 fn join(session: &RebalancingSession) {
-    session.change(false, |config| config.set_changes(vec![JOIN]));
+    session.change(UndoStep::New, |config| config.set_changes(vec![JOIN]));
 }
 
 fn select(session: &RebalancingSession, photo: usize) {

@@ -11,6 +11,7 @@ use faultline_model::partitioning::placement::ring::node_label;
 use faultline_platform::number::Quantity;
 use faultline_platform::query_values::{choice_name, parse_integer};
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, select, tool_button};
 use yew::prelude::*;
 
@@ -120,9 +121,9 @@ fn keys_text(session: &RebalancingSession) -> Html {
     let validate: Validator = Rc::new(move |text: &str| parse(text).map(|n| n.to_string()).map_err(error_sentence));
     let on_input = {
         let session = session.clone();
-        Callback::from(move |InputValue { text, is_gesture }| {
+        Callback::from(move |InputValue { text, undo_step }| {
             if let Ok(n_keys) = parse(&text) {
-                session.change(is_gesture, move |config| config.n_keys = n_keys);
+                session.change(undo_step, move |config| config.n_keys = n_keys);
             }
         })
     };
@@ -171,7 +172,7 @@ fn action_button(session: &RebalancingSession, name: &'static str, change: Chang
     let is_possible = is_valid && session.config.can_change();
     let session = session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.change(false, move |config| {
+        session.change(UndoStep::New, move |config| {
             if is_possible && config.can_change() {
                 config.set_changes(config.changes.iter().copied().chain([change]).collect());
             }

@@ -7,6 +7,7 @@ use faultline_model::partitioning::placement::rebalance::{Change, write_changes}
 use faultline_model::partitioning::placement::ring::node_label;
 use faultline_ui::icon;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::select;
 use yew::prelude::*;
 
@@ -66,7 +67,7 @@ fn leaver_list(session: &Session<RebalancingConfig>) -> Html {
     let selected = write_changes(&session.config.changes);
 
     let session = session.clone();
-    let on_select = Callback::from(move |text| session.set("do", InputValue { text, is_gesture: false }));
+    let on_select = Callback::from(move |text| session.set("do", InputValue { text, undo_step: UndoStep::New }));
     select("Which", options, &selected, on_select)
 }
 

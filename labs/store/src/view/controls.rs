@@ -12,6 +12,7 @@ use faultline_platform::format::pluralise;
 use faultline_platform::query_values::choice_name;
 use faultline_ui::term::with_terms;
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{checkbox, dynamic_text, select};
 use faultline_viz::description::{headline, overlap_sentence};
 use yew::prelude::*;
@@ -74,7 +75,8 @@ fn brief_placement(session: &Session<StoreConfig>) -> Html {
     let session = session.clone();
     let on_change = move |is_per_zone| {
         let placement = if is_per_zone { Placement::Zone } else { Placement::Ring };
-        session.set("place", InputValue { text: choice_name(placement, PLACEMENTS).to_owned(), is_gesture: false });
+        session
+            .set("place", InputValue { text: choice_name(placement, PLACEMENTS).to_owned(), undo_step: UndoStep::New });
     };
 
     html! {
@@ -103,7 +105,7 @@ fn brief_level(session: &Session<StoreConfig>, key: &'static str) -> Html {
     let label = StoreConfig::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label);
     let class = wrapper_classes(session, key);
     let session = session.clone();
-    let on_select = Callback::from(move |text| session.set(key, InputValue { text, is_gesture: false }));
+    let on_select = Callback::from(move |text| session.set(key, InputValue { text, undo_step: UndoStep::New }));
     html! {
         <Lockable setting={key}>
             <div {class} data-setting={key}>{ select(label, options, &selected, on_select) }</div>
@@ -146,7 +148,7 @@ fn step_button(session: &Session<StoreConfig>, key: &'static str, sign: &'static
     let session = session.clone();
     let onclick = Callback::from(move |_| {
         if is_enabled {
-            session.set(key, InputValue { text: next.to_string(), is_gesture: false });
+            session.set(key, InputValue { text: next.to_string(), undo_step: UndoStep::New });
         }
     });
     html! {

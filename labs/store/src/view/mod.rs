@@ -17,6 +17,7 @@ use faultline_lab_kit::why::{RenderWhy, RunOnScreen, Why, render_why, use_why};
 use faultline_model::partitioning::store::{Change, Client};
 use faultline_model::units::tick::Tick;
 use faultline_ui::memo::{MemoKey, memo, use_stable_callback};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::description::description;
 use faultline_viz::playback::transport::{Progress, transport};
@@ -144,7 +145,7 @@ impl StorePageState {
         }
         let at = next_tenth(self.record_time());
         let drill = self.exhibit.clone();
-        self.session.change(false, move |config| {
+        self.session.change(UndoStep::New, move |config| {
             if let Some(drill) = drill {
                 config.scenario = drill.scenario.clone();
                 config.scenario.delayed = 0;

@@ -18,6 +18,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::format::{fixed, format_thousands, percent_rounded_down, short_seconds};
 use faultline_platform::jobs::{self, use_job_if};
 use faultline_ui::table::{Row, head, row, table};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{button, client_only, hint, panel};
 use faultline_viz::verdicts::{VerdictLine, VerdictStatus, verdicts};
 use yew::prelude::*;
@@ -263,7 +264,7 @@ fn Mitigations(MitigationsProps { session, base, is_open }: &MitigationsProps) -
 fn mitigation_row(session: &Session<StormConfig>, mitigation: &'static Mitigation, result: &TrialResult) -> Row {
     let session = session.clone();
     let on_try = Callback::from(move |_| {
-        session.change(false, |config| *config = mitigation.apply_alone(config));
+        session.change(UndoStep::New, |config| *config = mitigation.apply_alone(config));
     });
     let name = html! { <>{ mitigation.name }{ " " }{ button("Try it", on_try) }</> };
 

@@ -7,6 +7,7 @@ use faultline_platform::number::Quantity;
 use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
 use faultline_platform::query_values::{Choices, choice_name, parse_choice, take_choice};
 use faultline_ui::inline_input::InlineInput;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::select;
 use yew::prelude::*;
 
@@ -212,7 +213,7 @@ pub fn policy_names(balancing: Balancing) -> [&'static str; 2] {
 
 pub fn render(fleet: &Fleet, on_edit: &Callback<Edit>) -> Html {
     let input = |(at, field): (usize, &Field)| {
-        let on_change = on_edit.reform(move |(number, _): (u32, bool)| Edit::Number(at, number));
+        let on_change = on_edit.reform(move |(number, _): (u32, UndoStep)| Edit::Number(at, number));
         let decimals = if field.has_decimals() { 3 } else { 0 };
         let unit = field.then.split(['.', ',']).next().unwrap_or_default();
         html! {

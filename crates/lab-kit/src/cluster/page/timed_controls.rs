@@ -1,6 +1,7 @@
 //! The controls of the settings that a live run can change while it plays.
 
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, select};
 use yew::prelude::*;
 
@@ -26,6 +27,6 @@ fn drop_down<C: ClusterLab>(session: &Session<C>, key: &'static str) -> Html {
     let class = wrapper_classes(session, key);
 
     let session = session.clone();
-    let on_select = Callback::from(move |text| session.set(key, InputValue { text, is_gesture: false }));
+    let on_select = Callback::from(move |text| session.set(key, InputValue { text, undo_step: UndoStep::New }));
     html! { <div {key} {class} data-setting={key}>{ select(setting.label, options, &value, on_select) }</div> }
 }

@@ -16,6 +16,7 @@ use std::rc::Rc;
 use faultline_model::sim::scenario::Step;
 use faultline_platform::content::Exercise;
 use faultline_ui::memo::{Identity, MemoKey};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{client_only, hint, panel, placeholder};
 use faultline_viz::cluster::view_model::{ClusterRun, NEVER};
 use faultline_viz::event_log::event_log;
@@ -283,8 +284,8 @@ impl<C: SimConfig> ClusterTabProps<C> {
 
     fn steps_editor(&self) -> Html {
         let session = self.session.clone();
-        let on_steps = Callback::from(move |(steps, is_gesture): (Vec<Step>, bool)| {
-            session.change(is_gesture, move |config| config.scenario_mut().steps = steps);
+        let on_steps = Callback::from(move |(steps, undo_step): (Vec<Step>, UndoStep)| {
+            session.change(undo_step, move |config| config.scenario_mut().steps = steps);
         });
         let n_replicas = self.config().n_replicas();
         let validate = Rc::new(move |steps: &[Step]| missing_replica_warnings(steps, n_replicas));

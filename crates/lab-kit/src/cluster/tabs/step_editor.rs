@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_model::sim::scenario::{Step, parse_steps, write_steps};
 use faultline_platform::query::encode_query;
 use faultline_ui::text_field::{InputValue, TextField, Validator};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{fold, message};
 use faultline_viz::playback::Playhead;
 use faultline_viz::strings;
@@ -16,8 +17,8 @@ use crate::scenario::limit::FULL_QUERY;
 const ERRORS_MAX: usize = 4;
 const TOO_LONG: &str = "These steps are too long for a link. Remove some of them.";
 
-/// Receives the edited steps, and whether the edit continues a burst of typing.
-pub type OnSteps = Callback<(Vec<Step>, bool)>;
+/// Receives the edited steps, and their undo step.
+pub type OnSteps = Callback<(Vec<Step>, UndoStep)>;
 
 /// Validates parsed steps, and returns one message per problem.
 pub type StepValidator = Rc<dyn Fn(&[Step]) -> Vec<String>>;
@@ -47,7 +48,7 @@ fn step_line(index: usize, step: &Step, steps: &[Step], playhead: &Playhead, on_
         Callback::from(move |_| {
             let mut remaining = steps.clone();
             remaining.remove(index);
-            on_steps.emit((remaining, false));
+            on_steps.emit((remaining, UndoStep::New));
         })
     };
     let text = step.to_string();
@@ -74,7 +75,7 @@ fn text_editor(steps: &[Step], validate: StepValidator, on_steps: &OnSteps) -> H
     });
     let on_input = {
         let on_steps = on_steps.clone();
-        Callback::from(move |input: InputValue| on_steps.emit((parse_steps(&input.text).0, input.is_gesture)))
+        Callback::from(move |input: InputValue| on_steps.emit((parse_steps(&input.text).0, input.undo_step)))
     };
     html! {
         <TextField id="steps" label={strings::STEPS_TEXT} hint={strings::STEPS_HINT} value={lines(steps)} validate={read} {on_input}

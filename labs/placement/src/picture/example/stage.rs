@@ -6,6 +6,7 @@ use std::rc::Rc;
 use faultline_lab_kit::editing::drag_surface::{DragSurface, Phase, Pointer, index_in, use_drag_surface};
 use faultline_lab_kit::page_state::session::Session;
 use faultline_model::partitioning::placement::example::N_KEYS;
+use faultline_ui::undo_step::UndoStep;
 use faultline_viz::shapes::{arrow_step, picture_size};
 use yew::prelude::*;
 
@@ -99,7 +100,7 @@ impl Editor {
 
     /// Applies a change as an undo step of its own.
     fn edit(&self, change: impl FnOnce(&mut ExampleConfig) + 'static) {
-        self.session.change(false, move |config| change(&mut config.example));
+        self.session.change(UndoStep::New, move |config| change(&mut config.example));
     }
 
     fn on_pointer(&self, Pointer { phase, at, event }: Pointer) {
@@ -160,7 +161,7 @@ impl Editor {
         if example == drag.example {
             return drag;
         }
-        self.session.change(drag.has_changed, move |config| config.example = example);
+        self.session.change(UndoStep::same_if(drag.has_changed), move |config| config.example = example);
         Drag { example, has_changed: true, ..drag }
     }
 

@@ -3,6 +3,7 @@
 use faultline_lab_kit::controls::switch_field::switch_field;
 use faultline_lab_kit::page_state::scene;
 use faultline_model::protocols::quorum_system::{Family, first, letters};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;
 
@@ -104,7 +105,7 @@ fn counting_switch(session: &QuorumSession) -> Html {
         if chosen != current {
             // The controls are memoised, so their scene may have an outdated playhead.
             let current = session.config.clone();
-            session.change(false, move |config| {
+            session.change(UndoStep::New, move |config| {
                 *config = QuorumConfig { scenario: config.scenario.clone(), ..current };
                 [count_replicas, count_votes, list_sets][chosen](config);
                 config.forget_earlier_quorums();

@@ -6,6 +6,7 @@ use faultline_platform::format::percent_number;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::memo::{Deferred, Memo, MemoKey};
 use faultline_ui::text_field::InputValue;
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
@@ -74,8 +75,8 @@ fn cell(session: &QuorumSession, w: u8, r: u8, outcome: Outcome) -> Html {
     let session = session.clone();
     let onchange = Callback::from(move |_: Event| {
         // The second change joins the first, so that one Undo takes back both.
-        session.set("w", InputValue { text: w.to_string(), is_gesture: false });
-        session.set("r", InputValue { text: r.to_string(), is_gesture: true });
+        session.set("w", InputValue { text: w.to_string(), undo_step: UndoStep::New });
+        session.set("r", InputValue { text: r.to_string(), undo_step: UndoStep::Same });
     });
 
     html! {

@@ -8,6 +8,7 @@ use faultline_model::analysis::counterexample::{Counterexample, Scope, Search, S
 use faultline_model::sim::protocol::Protocol;
 use faultline_platform::browser;
 use faultline_platform::jobs::{self, use_job};
+use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, paragraph, tool_button};
 use faultline_viz::names::Names;
 use yew::prelude::*;
@@ -48,7 +49,7 @@ fn found_handler<C: SimConfig>(page: &ClusterTabProps<C>) -> Callback<Rc<Counter
 
     Callback::from(move |found: Rc<Counterexample>| {
         on_run.emit(());
-        session.change(false, move |config| {
+        session.change(UndoStep::New, move |config| {
             let scenario = config.scenario_mut();
             scenario.steps = found.steps.clone();
             scenario.at = None;

@@ -5,7 +5,7 @@
 use faultline_model::sim::network::for_each_link;
 use faultline_model::sim::scenario::{Action, HoldTarget, Links};
 use faultline_model::sim::trace::Recording;
-use faultline_model::units::ids::{Endpoint, MessageId, OpId};
+use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
 
 use crate::playback::trace_index::TraceIndex;
@@ -30,8 +30,6 @@ struct LinkSet([u64; Endpoint::COUNT]);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClusterState {
     pub replicas: Vec<ReplicaState>,
-    /// Each client's latest operation.
-    pub clients: Vec<Option<OpId>>,
     cut: LinkSet,
     held: LinkSet,
     held_messages: Vec<MessageId>,
@@ -66,18 +64,6 @@ impl ClusterState {
         for leadership in index.leaderships().iter().filter(|leadership| leadership.is_at(at)) {
             state.change(leadership.replica, |replica| replica.term = Some(leadership.term));
         }
-        let operations = recording.operations();
-        let n_invoked = operations.partition_point(|operation| operation.invoked <= at);
-        let mut n_left = state.clients.len();
-        for operation in operations[..n_invoked].iter().rev() {
-            if n_left == 0 {
-                break;
-            }
-            if let Some(newest @ None) = state.clients.get_mut(usize::from(operation.client)) {
-                *newest = Some(operation.id);
-                n_left -= 1;
-            }
-        }
         state
     }
 
@@ -86,7 +72,6 @@ impl ClusterState {
         let up = ReplicaState { is_up: true, slow: Tick::ZERO, skew_us: 0, term: None };
         ClusterState {
             replicas: vec![up; recording.n_replicas().into()],
-            clients: vec![None; recording.n_clients().into()],
             cut: LinkSet::NONE,
             held: LinkSet::NONE,
             held_messages: Vec::new(),
@@ -161,7 +146,7 @@ impl ClusterState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_trace::{TestTrace, ms, small_run};
+    use crate::test_trace::{TestTrace, ms};
 
     fn end(text: &str) -> Endpoint {
         text.parse().expect("an endpoint")
@@ -214,14 +199,5 @@ mod tests {
         assert_eq!([0, 1, 2].map(|replica| state.replicas[replica].is_up), [true, true, false]);
         assert_eq!((state.replicas[1].slow, state.replicas[0].skew_us), (ms(30), -50_000));
         assert!(ClusterState::from_index(&index, ms(5)).replicas[2].is_up);
-    }
-
-    #[test]
-    fn each_client_has_its_latest_operation() {
-        let index = small_run().read(0, 13, None).index();
-        let ops = |at| ClusterState::from_index(&index, at).clients;
-        assert_eq!(ops(ms(2)), [Some(OpId(0)), None]);
-        assert_eq!(ops(ms(3)), [Some(OpId(0)), Some(OpId(1))]);
-        assert_eq!(ops(ms(13)), [Some(OpId(2)), Some(OpId(1))]);
     }
 }

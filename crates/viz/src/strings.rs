@@ -1,15 +1,13 @@
 //! UI strings of the shared visualisations: labels, and protocol-independent descriptions of a run.
 
-use faultline_model::sim::history::{Operation, Outcome};
 use faultline_model::sim::scenario::{BadStep, ms};
-use faultline_model::sim::trace::{DeliveryStatus, MessageRecord, Recording};
+use faultline_model::sim::trace::Recording;
 use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
 
 use super::captions::event_caption;
 use super::fault_state::{ClusterState, ReplicaState};
 use super::names::Names;
-use super::narrated::outcome_text;
 use super::playback::trace_index::TraceIndex;
 
 pub const TIMELINE: &str = "Timeline";
@@ -278,28 +276,6 @@ pub fn message_summary(index: &TraceIndex, message: MessageId) -> String {
         record.to,
         index.recording().label(message)
     ))
-}
-
-/// Describes a message's delivery status.
-pub fn delivery_status(record: &MessageRecord, names: Names) -> String {
-    let ended = ms(record.ended.unwrap_or(record.due));
-    match record.status {
-        DeliveryStatus::InFlight => "still in flight".into(),
-        DeliveryStatus::Delivered if record.was_held => format!("held, arrives at {ended} ms"),
-        DeliveryStatus::Delivered => format!("arrives at {ended} ms"),
-        DeliveryStatus::Partitioned => "lost: the link is cut".into(),
-        DeliveryStatus::Lost => "lost at random".into(),
-        DeliveryStatus::Dropped => "dropped".into(),
-        DeliveryStatus::Down => format!("lost: {} is down", names.name(record.to)),
-    }
-}
-
-/// Formats a client's result: `done`, or the values read.
-pub fn answer(recording: &dyn Recording, operation: &Operation) -> String {
-    match &operation.outcome {
-        Outcome::Done(_) if operation.command.is_write() => "done".into(),
-        _ => outcome_text(recording, operation),
-    }
 }
 
 /// Formats an endpoint for a list of choices: `Server A`, `Ana`.

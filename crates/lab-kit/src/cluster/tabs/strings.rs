@@ -17,7 +17,6 @@ use crate::cluster::finite::experiment::Experiment;
 use crate::goals::{Condition, ConditionText};
 
 pub const ACTIONS: &str = "Add a fault or request";
-pub const LEGEND: &str = "What the colours mean";
 pub const SPACE_TIME: &str = "Timeline diagram";
 pub const SHOW_PINGS: &str = "Show pings";
 pub const LOG: &str = "What happened";

@@ -27,6 +27,7 @@ const SERVER = "#picture .hand.box";
 const CASES = {
   slider: { path: "quorum/?n=3", presses: "#n" },
   "live-slider": { path: "quorum/?mode=play", presses: "#n" },
+  "nine-n-slider": { path: NINE_IN_A_ROW, presses: "#n", values: [8, 9] },
   "nine-slider": { path: NINE_IN_A_ROW, presses: "#w" },
   map: { path: NINE_IN_A_ROW, presses: "#w", follows: ".pair-map :checked" },
   partition: { path: "cap/?live=on&side=both", presses: "#picture [aria-label$='the network']" },
@@ -43,7 +44,7 @@ const browser = await chromium.launch({ executablePath: process.env.FAULTLINE_CH
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 /** In the page: presses a button or moves a slider at the start of a frame, and returns the time until it is painted. */
-async function pressOnce([selector, nth, follows]) {
+async function pressOnce([selector, value, follows]) {
   await new Promise(requestAnimationFrame);
   const [start, control] = [performance.now(), document.querySelector(selector)];
   const shown = () =>
@@ -51,7 +52,7 @@ async function pressOnce([selector, nth, follows]) {
     document.querySelector(`output[for=${control.id}]`).textContent;
   const before = shown();
   if (control.type === "range") {
-    control.value = [4, 5, 4, 3, 2, 3][nth % 6];
+    control.value = value;
     control.dispatchEvent(new InputEvent("input", { bubbles: true }));
   } else {
     control.dispatchEvent(new MouseEvent("click", { bubbles: true }));
@@ -80,7 +81,7 @@ async function countFrames(duration) {
 }
 
 /** Opens a case, and passes each of its measurements to `note`. */
-async function measure(site, { path, presses, follows, starts }, note) {
+async function measure(site, { path, presses, follows, starts, values = [4, 5, 4, 3, 2, 3] }, note) {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -99,7 +100,7 @@ async function measure(site, { path, presses, follows, starts }, note) {
   for (const rate of SLOWDOWNS) {
     await session.send("Emulation.setCPUThrottlingRate", { rate });
     for (let nth = 0; presses && nth < N_PRESSES; nth += 1) {
-      const [ms, cpu] = await withCpu(pressOnce, [presses, nth, follows]);
+      const [ms, cpu] = await withCpu(pressOnce, [presses, values[nth % values.length], follows]);
       note(`${rate}x`, ms);
       if (rate === 1) note("cpu", cpu);
       await sleep(PAUSE_MS);

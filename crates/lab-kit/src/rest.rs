@@ -62,7 +62,7 @@ impl<T> Rest<T> {
         functions
     }
 
-    /// Renders the tabs with `view`. Until then, a user who has opened one is told that it is loading, or has failed to.
+    /// Renders a tab or a menu with `view`. Until then, a user who has opened one is told that it is loading, or has failed to.
     pub fn view(&self, view: impl FnOnce(&'static T) -> Html) -> Html {
         if self.is_awaited && self.get().is_none() {
             return self.message();

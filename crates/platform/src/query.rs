@@ -80,7 +80,7 @@ pub fn value_of<'a>(query: &'a str, key: &str) -> Option<&'a str> {
 
 /// Returns whether a lab's query describes a live run.
 pub fn is_live(query: &str) -> bool {
-    value_of(query, "live").is_some()
+    value_of(query, "live").is_some_and(|until| !matches!(until, "off" | "no"))
 }
 
 /// Returns a lab's query without a pause at the end of its live run. A pause at an earlier time stays.
@@ -280,6 +280,11 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn a_run_that_is_switched_off_is_not_live() {
+        assert_eq!(["live=on", "live=0", "live=off", "live=no", "n=3"].map(is_live), [true, true, false, false, false]);
+    }
 
     fn check(query: &str, expect: Expect) {
         let mut params = QueryParams::parse(query);

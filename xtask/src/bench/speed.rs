@@ -7,9 +7,10 @@ use anyhow::Result;
 use std::{collections::BTreeMap, path::Path};
 
 /// The cases of `bench-speed.mjs` that press something, with their labels.
-const PRESSES: [(&str, &str); 4] = [
+const PRESSES: [(&str, &str); 5] = [
     ("slider", "N slider, in a finite scenario"),
     ("live-slider", "N slider, in a live run"),
+    ("nine-n-slider", "N slider, with nine replicas"),
     ("nine-slider", "W slider, with nine replicas"),
     ("partition", "CAP partition"),
 ];
@@ -76,17 +77,23 @@ mod tests {
     fn compares_this_build_with_the_targets_and_shows_the_other_beside_it() {
         let mut text = String::from("busy-0-flying 93\nslider-1-1x 24\nslider-1-cpu 22\n");
         let presses = [("slider", 8), ("live-slider", 16), ("partition", 32), ("short", 10), ("long", 15)];
-        for (case, value) in presses.into_iter().chain([("nine-slider", 12), ("map", 50), ("nine", 60), ("busy", 40)]) {
+        for (case, value) in presses.into_iter().chain([
+            ("nine-n-slider", 4),
+            ("nine-slider", 12),
+            ("map", 50),
+            ("nine", 60),
+            ("busy", 40),
+        ]) {
             text += &format!("{case}-0-1x {value}\n{case}-0-4x 25\n{case}-0-cpu 7\n");
         }
         let rows = to_rows(&parse_measurements(&text)).unwrap();
         assert_eq!(
             rows.iter().map(|row| row.ratio).collect::<Vec<_>>(),
-            [0.5, 0.5, 1.0, 0.5, 0.75, 0.5, 2.0, 0.5, 0.25, 25.0 / 55.0, 0.8, 1.5]
+            [0.5, 0.5, 1.0, 0.5, 0.25, 0.5, 0.75, 0.5, 2.0, 0.5, 0.25, 25.0 / 55.0, 0.8, 1.5]
         );
         assert_eq!(rows[0].value, "8 ms (CPU 7.0 ms); the other build 24 ms (CPU 22.0 ms)");
         assert_eq!(
-            (rows[10].label.as_str(), rows[10].value.as_str()),
+            (rows[12].label.as_str(), rows[12].value.as_str()),
             ("93 messages in flight", "40 fps (CPU 7.0 ms)")
         );
         assert!(to_rows(&BTreeMap::new()).is_err());

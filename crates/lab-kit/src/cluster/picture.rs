@@ -27,7 +27,7 @@ pub struct PictureHost<'a, C: SimConfig> {
 
 /// The picture of a simulator lab, and its description. Only [`Self::layout`] is required.
 pub trait ClusterPicture: SimConfig {
-    /// Returns the layout at `at` of the system with index `panel`.
+    /// Returns a live run's layout at `at` for the system with index `panel`. A finite run brings its own layouts.
     fn layout(&self, model: &RunViewModel, panel: usize, at: Tick, is_narrow: bool) -> ClusterLayout;
 
     /// Returns what draws the page's picture. A lab that overrides this does not load the cluster renderer.

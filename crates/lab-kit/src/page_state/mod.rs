@@ -155,7 +155,7 @@ pub enum Action<C> {
         undo_step: UndoStep,
         change: Change<C>,
     },
-    /// Presses a part of the picture, with the playhead at `at`.
+    /// Presses a part of a lab's own picture, with the playhead at `at`. The cluster picture sends [`Self::Inject`].
     Press {
         at: Tick,
         change: PressChange<C>,

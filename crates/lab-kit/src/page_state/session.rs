@@ -49,7 +49,7 @@ pub enum Guest {
 /// Handle to the state of a lab's page.
 #[derive(Clone)]
 pub struct Session<C: Config> {
-    /// The scene on screen.
+    /// The scene on screen. After [`Self::at_playhead`], it has the timed changes up to the playhead.
     pub config: C,
     pub state: Rc<PageState<C>>,
     pub access: Rc<Access>,
@@ -61,7 +61,7 @@ pub struct Session<C: Config> {
     pub drag: Drag,
     /// The keys of the settings that the current and the next story step change.
     highlighted: Vec<&'static str>,
-    /// The playhead of the run, if the controls act at it.
+    /// The playhead at which the controls act. A simulator lab's controls get it through [`Self::at_playhead`].
     playhead: Option<Playhead>,
     store: UseReducerDispatcher<Store<C>>,
     /// Cached, because several views ask for it.
@@ -161,11 +161,11 @@ impl<C: Config> Session<C> {
     /// Adds a fault, a repair or a request at the playhead. A finite scenario then plays its consequences.
     pub fn inject(&self, fault: Fault) {
         let Some(playhead) = &self.playhead else { return };
-        let at = playhead.place();
+        let place = playhead.place();
         if !playhead.is_open_ended() {
-            playhead.request_segment(PlaySegment { from: Some(at.at), until: None, lasts_ms: None });
+            playhead.request_segment(PlaySegment { from: Some(place.at), until: None, lasts_ms: None });
         }
-        self.dispatch(Action::Inject { fault, at });
+        self.dispatch(Action::Inject { fault, at: place });
     }
 
     /// Sets the setting `key` to a value in its URL form. [`PageState::reduce`] decides when that takes effect.
@@ -215,6 +215,8 @@ impl<C: Config> Session<C> {
         Callback::from(move |pressed| store.dispatch(Action::Move(pressed)))
     }
 
+    /// Sends an action to [`PageState::reduce`]. Yew then renders the caller of [`use_session`] again, which in a
+    /// simulator lab is [`ClusterPage`](crate::cluster::page::ClusterPage).
     pub fn dispatch(&self, action: Action<C>) {
         self.store.dispatch(action);
     }

@@ -1,4 +1,4 @@
-//! URL parameters of live mode: the run's current time and the timed setting changes. Injected faults are ordinary
+//! URL parameters of a live run: the run's current time and the timed setting changes. Injected faults are ordinary
 //! scenario steps.
 //!
 //! ```text
@@ -20,10 +20,10 @@ const END: Tick = faultline_model::sim::scenario::AT_MAX;
 /// Maximum number of setting changes.
 pub const CHANGES_MAX: usize = faultline_model::sim::scenario::STEPS_MAX;
 
-/// The live-mode part of a scenario.
+/// What a live run adds to a scenario.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LiveParams {
-    /// How far the run has advanced; `None` in replay mode.
+    /// How far the run has advanced; `None` in a finite scenario.
     pub until: Option<Tick>,
     /// Sorted by time.
     pub changes: Vec<SettingChange>,

@@ -220,7 +220,8 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     /// Maps alias keys in a query to their canonical keys.
     fn apply_aliases(_: &mut QueryParams) {}
 
-    /// Adjusts the settings that depend on `key`, after the user has changed its control. A link's values stay as given.
+    /// Adjusts the settings that depend on `key`, after the user has changed it for the whole run. A link's values stay
+    /// as given.
     fn follow_edit(&mut self, _key: &str) {}
 
     /// Returns whether this change from `before` gets round an embed's lock on `key` by other means than that
@@ -230,6 +231,7 @@ pub trait Config: Clone + PartialEq + Default + 'static {
     }
 
     /// Gives a setting a value in its URL form. Returns whether there is such a setting, and it has accepted the value.
+    /// Its row in [`Self::SETTINGS`] names the [`SettingValue`] that parses it.
     fn set(&mut self, key: &str, value: &str) -> bool {
         let setting = Self::SETTINGS.iter().find(|setting| setting.key == key);
         setting.is_some_and(|setting| setting.value.read(self, value).is_ok())

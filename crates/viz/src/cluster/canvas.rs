@@ -89,7 +89,9 @@ const TITLE_HEIGHT: f64 = 28.0;
 /// How a picture responds to presses.
 #[derive(Clone)]
 pub struct CanvasInput {
-    /// Must be the same callback for the life of the page, because the hit targets are memoised.
+    /// A simulator lab handles it in `ClusterPageState::press`.
+    ///
+    /// It must be the same callback for the life of the page, because the hit targets are memoised.
     pub on_press: Callback<Press>,
     /// The action that a story suggests. Its target is highlighted.
     pub suggested: Option<Action>,

@@ -1,7 +1,7 @@
 //! The [row](super::row) of a scenario, in which a client asks one replica and that one asks the others.
 //!
-//! The coordinator has an arm on its client's side of the row: above it for the client on the left, and below it for
-//! the one on the right. The request fans out from there.
+//! The coordinator has an arm on its client's side of the row: above it for a client on the left, and below it for one
+//! on the right. The request fans out from there. Only the latest request of each side has an arm.
 
 use super::cast::{Cast, Route};
 use super::labels::Anchor;
@@ -28,12 +28,14 @@ impl ClusterLayout {
         add_rifts(&mut layout, cast);
 
         // A message takes the first link between its ends, which must be that of the newest request.
-        for route in &cast.latest {
-            add_arm(&mut layout, *route, side_of(cast, route.client));
+        for (nth, route) in cast.latest.iter().enumerate() {
+            let side = side_of(cast, route.client);
+            if cast.latest[..nth].iter().all(|newer| side_of(cast, newer.client) != side) {
+                add_arm(&mut layout, cast, *route);
+            }
         }
         for &Route { client, server } in &cast.routes {
-            let side = side_of(cast, client);
-            let curve = client_link(&layout, edge(&layout, server, side), side);
+            let curve = client_link(&layout, cast, client, edge(&layout, server, side_of(cast, client)));
             if cast.server_of(client) == Some(server) && layout.find_link(Client(client), Server(server)).is_none() {
                 layout.links.push(LinkCurve::new(Client(client), Server(server), curve));
             }
@@ -63,7 +65,7 @@ impl ClusterLayout {
 }
 
 fn side_of(cast: &Cast, client: u8) -> f64 {
-    if cast.clients.first() == Some(&client) { ABOVE } else { BELOW }
+    if cast.left_and_right()[0].contains(&client) { ABOVE } else { BELOW }
 }
 
 /// Returns the middle of a replica's edge on one side of the row.
@@ -72,26 +74,33 @@ fn edge(layout: &ClusterLayout, server: u8, side: f64) -> Point {
     (rect.centre.0, rect.centre.1 + side * rect.size.1 / 2.0)
 }
 
-/// Returns the curve from the client of one side to a point, which passes outside the fan.
-fn client_link(layout: &ClusterLayout, end: Point, side: f64) -> [Point; 4] {
-    let port = layout.ports[usize::from(side == BELOW)];
+/// Returns the curve from a client to a point on its side of the row, which passes outside the fan.
+fn client_link(layout: &ClusterLayout, cast: &Cast, client: u8, end: Point) -> [Point; 4] {
+    let side = side_of(cast, client);
+    let port = layout.ports[cast.clients.partition_point(|other| *other < client)];
     let middle = layout.size.1 / 2.0;
-    let remoteness = ((end.0 - port.0).abs() / (layout.size.0 / 2.0)).min(1.0);
 
     let near = (end.1 - middle).abs() + 24.0;
+    let remoteness = ((end.0 - port.0).abs() / (layout.size.0 / 2.0)).min(1.0);
     let control_y = middle + side * (near + (middle + HEADROOM - near) * remoteness);
-    [port, (port.0 - side * 12.0, control_y), (end.0 + (port.0 - end.0) * 0.1, control_y), end]
+
+    // A client on the other side of the row first passes down the aisle, between its neighbour and the replicas.
+    let is_across = side * (port.1 - middle) < 0.0;
+    let lean = if is_across && !layout.is_narrow { 44.0 } else { 12.0 };
+    let take_off_y = if is_across { middle + side * (middle + HEADROOM) } else { control_y };
+    [port, (port.0 - side * lean, take_off_y), (end.0 + (port.0 - end.0) * 0.1, control_y), end]
 }
 
 /// Gives a coordinator its arm, with the link from its client and those to the other replicas.
-fn add_arm(layout: &mut ClusterLayout, Route { client, server: coordinator }: Route, side: f64) {
+fn add_arm(layout: &mut ClusterLayout, cast: &Cast, Route { client, server: coordinator }: Route) {
+    let side = side_of(cast, client);
     let (x, edge_y) = edge(layout, coordinator, side);
     let arm = Rect::new((x, edge_y + side * ARM_DISTANCE), (if layout.is_narrow { 34.0 } else { 84.0 }, ARM_HEIGHT));
     let y = arm.centre.1;
     layout.arms.push(arm);
     layout.stems += &format!("M{} {}V{}", coord(x), coord(edge_y), coord(y));
 
-    let curve = client_link(layout, (x, y + side * ARM_HEIGHT / 2.0), side);
+    let curve = client_link(layout, cast, client, (x, y + side * ARM_HEIGHT / 2.0));
     layout.links.push(LinkCurve::new(Client(client), Server(coordinator), curve));
 
     for server in (0..layout.servers.len() as u8).filter(|server| *server != coordinator) {

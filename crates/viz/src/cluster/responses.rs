@@ -1,5 +1,7 @@
 //! What the clients of a run ask and get: their speech bubbles, and their marks in the history chart.
 
+use std::collections::BTreeMap;
+
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
@@ -74,8 +76,12 @@ impl<'a> Responses<'a> {
     /// Returns each client's bubbles. A loss hides its client's next bubbles for `loss_duration`.
     pub fn speech(&self, n_clients: u8, refusal: &Speech, loss_duration: Tick) -> Vec<TimeSeries<Speech>> {
         let mut bubbles = SpeechBuilder::default();
+        let mut last_writes = BTreeMap::new();
         for (operation, judgement) in self.operations.iter().zip(&self.judgements) {
             let client = operation.client;
+            if operation.command.is_write() {
+                last_writes.insert((client, operation.key), operation);
+            }
             bubbles.say(client, operation.invoked, self.request(operation));
             let Some(returned) = operation.returned else { continue };
 
@@ -84,7 +90,11 @@ impl<'a> Responses<'a> {
             }
             // A write's acknowledgement may arrive after its loss, and must not replace that.
             if judgement.lost_at.is_none_or(|lost_at| returned < lost_at) {
-                let response = if judgement.is_refused { refusal.clone() } else { self.response(operation, judgement) };
+                let mut response =
+                    if judgement.is_refused { refusal.clone() } else { self.response(operation, judgement) };
+                if let Some(write) = last_writes.get(&(client, operation.key)) {
+                    response = self.with_loss(response, write, returned);
+                }
                 bubbles.say(client, returned, response);
             }
         }
@@ -173,6 +183,17 @@ impl<'a> Responses<'a> {
         speech.cards.iter_mut().for_each(|card| card.style = ValueStyle::Anomalous);
         let objection = witness.and_then(|witness| self.objection(operation, &self.operations[witness.0 as usize]));
         Speech { second_line: objection.unwrap_or(speech.second_line), expression: Expression::Bad, term, ..speech }
+    }
+
+    /// Adds to a correct response at a time that its client's last `write` of that key has been lost.
+    fn with_loss(&self, response: Speech, write: &Operation, at: Tick) -> Speech {
+        let is_lost = self.judgements[write.id.0 as usize].lost_at.is_some_and(|lost_at| lost_at <= at);
+        if !is_lost || response.expression != Expression::Good {
+            return response;
+        }
+
+        let second_line = SecondLine::Note(format!("{} is gone", self.argument(write).unwrap_or_default()));
+        Speech { second_line, expression: Expression::Failed, term: Some(&labels::LOST_WRITE), ..response }
     }
 
     fn read_result(&self, read: &Operation) -> Speech {

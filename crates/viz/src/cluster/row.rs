@@ -6,11 +6,14 @@
 use super::cast::Cast;
 use super::labels::Anchor;
 use super::layout::{Bubble, ClientSlot, ClusterLayout, LinkCurve, PictureStyle, RING_RADIUS};
+use super::seats::{Edge, cell};
 use super::view_model::Participant::{Client, Server};
 use crate::shapes::{Point, Rect};
 
 /// The least distance between replicas, below which they could not be pressed.
 const PITCH_MIN: f64 = 24.0;
+/// Each end of the row has room for two clients, one above the other.
+const CLIENTS_MAX: usize = 4;
 /// With more replicas, the people on a phone are smaller.
 const ROOMY_N_MAX: u8 = 5;
 /// How far above the row the lowest arch passes.
@@ -80,7 +83,7 @@ pub(super) fn without_links(cast: &Cast, is_narrow: bool) -> Option<ClusterLayou
         true if cast.n_servers <= ROOMY_N_MAX => NARROW,
         true => CROWDED,
     };
-    if cast.clients.len() > 2 {
+    if cast.clients.len() > CLIENTS_MAX {
         return None;
     }
 
@@ -98,7 +101,7 @@ pub(super) fn without_links(cast: &Cast, is_narrow: bool) -> Option<ClusterLayou
         servers,
         ..ClusterLayout::default()
     };
-    add_clients(&mut layout, geometry, &cast.clients);
+    add_clients(&mut layout, geometry, cast);
     add_server_labels(&mut layout);
     Some(layout)
 }
@@ -108,9 +111,14 @@ impl Geometry {
         self.size.1 / 2.0
     }
 
+    /// Returns the room beside each end of the row.
+    fn margin(self) -> f64 {
+        self.edge + self.radius + self.aisle
+    }
+
     /// Spaces the replicas evenly. Returns `None` if they would be too close.
     fn replicas(self, n: u8) -> Option<Vec<Rect>> {
-        let margin = self.edge + self.radius + self.aisle;
+        let margin = self.margin();
         let room = self.size.0 - 2.0 * margin;
         let share = (room / f64::from(n)).floor();
         if share < PITCH_MIN {
@@ -137,7 +145,25 @@ fn opposite((x, y): Point, (width, height): Point) -> Point {
     (width - x, height - y)
 }
 
-fn add_clients(layout: &mut ClusterLayout, geometry: Geometry, clients: &[u8]) {
+/// Seats the clients in ascending order, which is also that of their ports.
+fn add_clients(layout: &mut ClusterLayout, geometry: Geometry, cast: &Cast) {
+    let [left, right] = cast.left_and_right();
+    for &client in &cast.clients {
+        let (edge, neighbours) = if left.contains(&client) { (Edge::Left, &left) } else { (Edge::Right, &right) };
+        if neighbours.len() == 1 {
+            add_lone_client(layout, geometry, client, edge);
+            continue;
+        }
+
+        let (width, height) = geometry.size;
+        let seat_width = geometry.bubble.0.min(geometry.margin() - 4.0);
+        let area = Rect::new((edge.away(width / 2.0, (width - seat_width) / 2.0), height / 2.0), (seat_width, height));
+        layout.seat(client, cell(area, usize::from(client != neighbours[0]), 2), edge);
+    }
+}
+
+/// Seats a client that has one end of the row to itself.
+fn add_lone_client(layout: &mut ClusterLayout, geometry: Geometry, client: u8, side: Edge) {
     let Geometry { size, radius, edge, bubble: (width, height), .. } = geometry;
     let at = (edge, geometry.middle());
     let port = (at.0 + 0.8 * radius, at.1 - 0.66 * radius);
@@ -147,16 +173,14 @@ fn add_clients(layout: &mut ClusterLayout, geometry: Geometry, clients: &[u8]) {
     let tail = (edge, bubble_top - 10.0);
     let label = (bubble_centre.0, bubble_top + height + BUBBLE_LABEL_DISTANCE);
 
-    let anas = [at, port, bubble_centre, tail, label];
-    let bens = anas.map(|point| opposite(point, size));
-    for (&client, [at, port, (x, y), tail, label]) in clients.iter().zip([anas, bens]) {
-        let corner = (x - width / 2.0, y - height / 2.0);
-        let bubble = Bubble::new(corner, geometry.bubble, geometry.font_size, tail);
-        layout.clients.resize(client.into(), None);
-        layout.clients.push(Some(ClientSlot { at, scale: radius / RING_RADIUS, bubble }));
-        layout.ports.push(port);
-        layout.label_spots.push((Anchor::Client(client), Some(label)));
-    }
+    let on_its_side = |point| if side == Edge::Left { point } else { opposite(point, size) };
+    let [at, port, (x, y), tail, label] = [at, port, bubble_centre, tail, label].map(on_its_side);
+    let bubble = Bubble::new((x - width / 2.0, y - height / 2.0), geometry.bubble, geometry.font_size, tail);
+
+    layout.clients.resize(client.into(), None);
+    layout.clients.push(Some(ClientSlot { at, scale: radius / RING_RADIUS, bubble }));
+    layout.ports.push(port);
+    layout.label_spots.push((Anchor::Client(client), Some(label)));
 }
 
 fn add_links(layout: &mut ClusterLayout) {

@@ -18,7 +18,7 @@ fn cap_says_who_is_cut_off_and_which_guarantee_is_lost() {
         open("ap").description(),
         "AP system: always answers. S1 and S2 hold 2. S3 holds the old 1. \
          The network is partitioned: S1 and S2 cannot reach S3. Ana uses S1. Ana saved 2. Ben uses S3. \
-         Ben got 1 (should be 2): stale read. Consistency is lost, and availability is kept."
+         Ben got 1 instead of 2: stale read. Consistency is lost, and availability is kept."
     );
     assert_has(&open("cp").description(), &["Ben was refused", "and availability is lost."]);
     let both = ["CP system: consistency is", "AP system: consistency is lost, and availability is kept."];

@@ -90,7 +90,7 @@ pub fn scene_layout(cast: &Cast, config: &QuorumConfig, contents: Contents, is_n
         row.servers[0].size.0 >= note_width.max(CHAR_WIDTH * card_width.saturating_sub(1) as f64)
     };
     let Some(mut row) = row.take_if(fits).filter(|_| !config.has_hints && !has_two_notes) else {
-        return cluster_layout(cast, config.n, catch_up, is_narrow);
+        return column_layout(cast, config.n, catch_up, is_narrow);
     };
 
     if catch_up.transfers.times().next().is_some() {
@@ -114,11 +114,11 @@ fn link_servers(layout: &mut ClusterLayout) {
 /// Lays out a real system's recording, which has no timeout to fill the clients' rings.
 pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
     let row = ClusterLayout::coordinated_row(cast, is_narrow).map(|row| ClusterLayout { has_rings: false, ..row });
-    row.unwrap_or_else(|| cluster_layout(cast, cast.n_servers, &CatchUp::default(), is_narrow))
+    row.unwrap_or_else(|| column_layout(cast, cast.n_servers, &CatchUp::default(), is_narrow))
 }
 
 /// Lays out a column of `n` replicas. Any further server is a spare.
-fn cluster_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -> ClusterLayout {
+fn column_layout(cast: &Cast, n: u8, catch_up: &CatchUp, is_narrow: bool) -> ClusterLayout {
     let geometry = if is_narrow { &NARROW } else { &WIDE };
     let layout =
         ClusterLayout { style: PictureStyle::Column, is_narrow, size: geometry.size, ..ClusterLayout::default() };
@@ -350,7 +350,7 @@ mod tests {
         for (n, n_spares, is_narrow) in
             (1..=12).flat_map(|n| [(n, 0, false), (n, 0, true), (n, 3, false), (n, 3, true)])
         {
-            let layout = cluster_layout(&Cast::live(n + n_spares, &[]), n, &CatchUp::default(), is_narrow);
+            let layout = column_layout(&Cast::live(n + n_spares, &[]), n, &CatchUp::default(), is_narrow);
             assert!(layout.servers.windows(2).all(|pair| pair[0].bottom() < pair[1].top()), "{n}");
             assert!(layout.servers.iter().all(|rect| rect.top() > 0.0 && rect.bottom() < layout.size.1), "{n}");
         }

@@ -42,7 +42,7 @@ pub fn simulate(configs: &[(Tick, QuorumConfig)], until: Tick) -> RunViewModel {
 
     let mut catch_up = CatchUp::default();
     let mut servers = initial_servers(coordinators, config.initial);
-    let run = play_timed(&setup, &phases, until, config.timing(coordinators), &mut |snapshot| {
+    let run = play_timed(&setup, &phases, until, config.simulator_timing(coordinators), &mut |snapshot| {
         let participant = coordinators.participant(snapshot.replica);
         catch_up.observe(snapshot.at, participant, snapshot.state);
         if let Participant::Server(server) = participant {

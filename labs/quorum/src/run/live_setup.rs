@@ -64,7 +64,7 @@ impl QuorumConfig {
         Phase { from, protocol: self.live_protocol(coordinators), round: workload(coordinators, self) }
     }
 
-    pub(super) fn timing(&self, coordinators: Coordinators) -> Timing {
+    pub(super) fn simulator_timing(&self, coordinators: Coordinators) -> Timing {
         let mut timing = Timing::default();
         timing.stream_id = coordinators.stream_ids(self.n);
         timing.service_time_max = self.service_time_max();

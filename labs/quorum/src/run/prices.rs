@@ -152,7 +152,7 @@ impl Situation {
         let setup = Setup { n_events_max: MEASURED_EVENTS_MAX, ..config.live_setup(coordinators) };
         let phases = [config.phase(Tick::ZERO, coordinators)];
         let until = Tick(N_MEASURED_TIMEOUTS * config.timeout.max(Tick::from_millis(100)).0);
-        play_timed(&setup, &phases, until, config.timing(coordinators), &mut |_| {}).trace.operations
+        play_timed(&setup, &phases, until, config.simulator_timing(coordinators), &mut |_| {}).trace.operations
     }
 }
 

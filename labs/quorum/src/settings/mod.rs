@@ -437,6 +437,8 @@ impl Config for QuorumConfig {
 
     scenario_field!(scenario);
 
+    /// N, W and R start a new run if the replicas have distances, as they do in Play's opening scene: `play_scenario`
+    /// in `content/quorums/stories.toml`.
     fn timing(&self, key: &str) -> Timing {
         if !(self.is_live() && self.counts_replicas() && Self::TIMED_KEYS.contains(&key)) {
             return Timing::FromStart;

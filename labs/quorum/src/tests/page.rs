@@ -16,8 +16,8 @@ use crate::QuorumConfig;
 fn a_stale_read_is_described_alike_on_the_page_and_in_a_lesson() {
     let query = "r=1&do=0 write c0 r0 x=1;50 partition r0 | r2;60 write c0 r0 x=2;100 read c1 r2 x&at=200ms";
     let expected = "The system has 3 replicas. Writes wait for 2, and reads for 1. A and B hold 2. C holds the old 1. \
-                    A’s link to C is cut. Ana uses A. Ana saved 2. Ben uses C. Ben got 1 (should be 2): stale read. \
-                    A and B confirmed the latest write. C answered the latest read.";
+                    A’s link to C is cut. Ana uses A. Ana saved 2. Ben uses C. Ben got 1 instead of 2: stale read. \
+                    A and B confirmed the latest write. C answered the latest read. The two quorums share no replica.";
     assert_eq!(page::<QuorumConfig>(query).description(), expected);
     assert_eq!(figure::<QuorumConfig>(query), expected);
 }
@@ -58,8 +58,19 @@ fn an_availability_that_may_be_a_fraction_is_refused_wherever_it_comes_from() {
 
 #[test]
 fn every_story_step_challenge_figure_and_card_has_the_labs_own_picture() {
-    // Only coordinators and stand-ins keep the column.
+    // Only hints, long values and crowds keep the column.
     check_one_picture::<QuorumConfig>("replica-row replica-column");
+}
+
+#[test]
+fn a_scenario_has_the_row_wherever_it_fits() {
+    let is_row = |query: &str| page::<QuorumConfig>(query).has_class("replica-row");
+    for query in ["n=3", "n=9", "do=0 partition r1 | r0 r2;1 write c0 r1 x=1;9 read c3 r2 x"] {
+        assert!(is_row(query), "{query}");
+    }
+    for query in ["hints=on&spares=1", "do=0 write c0 r0 question=whatever;1 write c1 r0 answer=so"] {
+        assert!(!is_row(query), "{query}");
+    }
 }
 
 #[test]

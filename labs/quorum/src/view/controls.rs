@@ -19,7 +19,8 @@ use crate::strings;
 
 type QuorumSession = Session<QuorumConfig>;
 
-/// Returns the N, W and R sliders with their rule. [`super::play::controls`] adds votes, sets and their analysis.
+/// Returns the N, W and R sliders with their rule. Once it has loaded, [`super::play::controls`] adds to them. In a live
+/// run with distances, such as Play's opening scene, it replaces them with sliders that show their prices.
 pub fn sizes(session: &QuorumSession) -> Controls {
     let config = &session.config;
     let mut controls = match config.counting {

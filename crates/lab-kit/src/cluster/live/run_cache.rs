@@ -2,7 +2,8 @@
 //!
 //! Each user action recomputes the run from the start. After a few minutes of playback that takes longer than a frame,
 //! so the view does not wait: it first shows the cached run with the action overlaid. The two runs are identical up to
-//! the action. The new run is computed once the browser has painted.
+//! the action. The new run is computed once the browser has painted. Any other change, such as a new run, is
+//! simulated before it is painted.
 
 use std::cell::Cell;
 use std::rc::Rc;

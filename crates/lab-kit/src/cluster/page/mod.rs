@@ -3,7 +3,7 @@
 //! A control sends a plain [`Action`](crate::page_state::Action), and the reducer changes the scene. [`ClusterPage`] then
 //! renders again:
 //!
-//! - `shown_run` runs the scene, and alone knows how a live run's page differs from a finite scenario's
+//! - `shown_run` runs the scene, and chooses the stage of a live run or of a finite scenario
 //! - `playback` moves the playhead through that run
 //! - `stage` draws the run at the playhead
 //!

@@ -1,4 +1,4 @@
-//! [`ShownRun`]: the run on the stage. Everything in which a live run's page differs from a finite scenario's is here.
+//! [`ShownRun`]: the run on the stage, with the parts of the page that depend on whether it is live or finite.
 
 use std::rc::Rc;
 

@@ -22,11 +22,12 @@ pub struct ClusterSpec<C: ClusterLab> {
     pub rest: &'static LazyRest<ClusterRest<C>>,
 }
 
-/// What the first screen of a simulator lab does without.
+/// The functions of a simulator lab that load after its first screen. The lab lists them in a `lazy_rest!` beside its
+/// [`ClusterSpec`].
 pub struct ClusterRest<C: ClusterLab> {
     /// Returns all the lab's controls, in place of [`ClusterSpec::controls`].
     pub controls: fn(&Session<C>) -> Controls,
-    /// Runs a finite scenario.
+    /// The lab's `finite_run`, which runs a finite scenario.
     pub finite: fn(&C, is_narrow: bool) -> FiniteRun,
     /// The menu of faults and requests in a finite scenario.
     pub action_menu: fn(&ClusterTabProps<C>) -> Html,

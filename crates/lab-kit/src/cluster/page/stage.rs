@@ -32,6 +32,7 @@ const NOW: &str = "Back to now";
 /// Inputs of the stage. Not generic over the lab.
 pub struct StageView {
     pub canvas: Canvas,
+    /// From [`ClusterPicture::picture`](crate::cluster::ClusterPicture::picture): [`Canvas::view`], unless the lab has its own.
     pub draw: DrawPicture,
     pub playhead: Playhead,
     pub caption: Caption,

@@ -59,7 +59,8 @@ pub fn quorum_tag(class: &'static str, letter: &'static str, at: Point, radius: 
     }
 }
 
-pub fn server_box(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
+/// Renders a server's box with its name, notes and values. It is hatched while the server is down.
+pub fn server_with_contents(index: usize, server: &ServerView, rect: Rect, layout: &ClusterLayout) -> Html {
     let name = layout.name(Participant::Server(index as u8));
     let contents = if layout.is_in_pixels() { pixel_servers::contents } else { free_contents };
     let overshoot = if rect.size.1 < 30.0 || rect.size.0 < 40.0 { 0 } else { 3 };

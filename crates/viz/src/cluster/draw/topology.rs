@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::bands::bands;
 use super::crack;
-use super::servers::{quorum_tags, server_box};
+use super::servers::{quorum_tags, server_with_contents};
 use crate::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle};
 use crate::cluster::snapshot::ClusterSnapshot;
 use crate::cluster::view_model::{Participant, QuorumKind};
@@ -126,7 +126,7 @@ fn tagged_server(index: usize, layout: &Rc<ClusterLayout>, snapshot: &ClusterSna
     let server = memo(inputs, move |(index, server, rect, tags, _)| {
         html! {
             <g class={classes!(tags.iter().all(Option::is_some).then_some("in-both-quorums"))}>
-                { server_box(*index, server, *rect, &layout) }{ quorum_tags(*tags, *rect, &layout) }
+                { server_with_contents(*index, server, *rect, &layout) }{ quorum_tags(*tags, *rect, &layout) }
             </g>
         }
     });

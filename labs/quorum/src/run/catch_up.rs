@@ -2,8 +2,8 @@
 
 use faultline_lab_kit::cluster::{Participant, TimeSeries};
 use faultline_model::protocols::leaderless::{Leaderless, Message, Replica};
-use faultline_model::sim::trace::{DeliveryStatus, Payload, Trace};
-use faultline_model::units::ids::Endpoint;
+use faultline_model::sim::trace::{DeliveryStatus, EventKind, Payload, Trace};
+use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
 
@@ -67,9 +67,11 @@ impl CatchUp {
 
     /// Records the transfers that arrive. Each stays until the next one, or until a later request starts.
     pub fn add_transfers(&mut self, trace: &Trace<Leaderless>) {
+        let messages = trace.messages_with_payloads().zip(anti_entropy_answers(trace));
+
         let mut ends: Option<Tick> = None;
-        for (record, payload) in
-            trace.messages_with_payloads().filter(|(record, _)| record.status == DeliveryStatus::Delivered)
+        for ((record, payload), is_anti_entropy) in
+            messages.filter(|((record, _), _)| record.status == DeliveryStatus::Delivered)
         {
             let (Endpoint::Replica(from), Endpoint::Replica(to), Payload::Peer(message)) =
                 (record.from, record.to, payload)
@@ -77,6 +79,7 @@ impl CatchUp {
                 continue;
             };
             let term = match message {
+                Message::Repair { .. } if is_anti_entropy => &ANTI_ENTROPY,
                 Message::Repair { .. } => &READ_REPAIR,
                 Message::HandOff { .. } => &HANDOFF,
                 Message::Sync { versions, .. } if !versions.is_empty() => &ANTI_ENTROPY,
@@ -110,6 +113,31 @@ impl CatchUp {
         }
         series
     }
+}
+
+/// Returns, for each message, whether it answers a comparison of digests. Read repair sends the same message.
+fn anti_entropy_answers(trace: &Trace<Leaderless>) -> Vec<bool> {
+    let payloads: Vec<&Payload<Message>> = trace.messages_with_payloads().map(|(_, payload)| payload).collect();
+    let mut answers = vec![false; payloads.len()];
+
+    // What a replica sends follows the delivery that it handles.
+    let mut is_comparing = false;
+    for event in &trace.events {
+        match event.kind {
+            EventKind::Delivered(MessageId(id)) => {
+                is_comparing =
+                    matches!(payloads[id as usize], Payload::Peer(Message::Digest { .. } | Message::Sync { .. }));
+            }
+            EventKind::Sent(MessageId(id)) => {
+                answers[id as usize] = match trace.payloads[id as usize] {
+                    Payload::Copy(MessageId(original)) => answers[original as usize],
+                    _ => is_comparing,
+                };
+            }
+            _ => {}
+        }
+    }
+    answers
 }
 
 fn shelves(replica: &Replica) -> Vec<Shelf> {

@@ -109,6 +109,10 @@ fn the_picture_shows_what_decided_the_outcome() {
         "repair=async&lat=2ms&do=0 crash r2;1 write c0 r0 x=2;40 restart r2;41 read c1 r1 x",
         "read repair",
     );
+    check_drawn::<QuorumConfig>(
+        "sync=50ms&lat=2ms&do=0 write c0 r0 x=1;20 crash r2;21 write c0 r0 x=2;40 restart r2",
+        "anti-entropy",
+    );
     check_drawn::<QuorumConfig>(&format!("live=36ms&{live}&do=0 partition c0 | r2;0 partition c1 | r0 r1"), "C 0");
 }
 

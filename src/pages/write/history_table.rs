@@ -224,6 +224,17 @@ mod tests {
     }
 
     #[test]
+    fn every_final_read_that_misses_the_write_is_wrong() {
+        let challenge = &faultline_script::challenges::CHALLENGES[0];
+        let scenario = Scenario { steps: parse_steps("1 partition r0 | r1 r2;2 write c0 r0 x=1;5 heal").0, seed: 0 };
+        let transcript = record_natively(challenge, challenge.starter, &scenario).expect("the starter compiles");
+
+        let cells = history_cells(&transcript, transcript.end());
+        let wrong = cells.iter().filter(|cell| cell.status == OpStatus::Anomaly);
+        assert_eq!(wrong.map(|cell| cell.row).collect::<Vec<_>>(), [1, 2]);
+    }
+
+    #[test]
     fn a_non_monotonic_read_is_an_anomaly() {
         let old = "Cleo’s read at C returns nothing, which is wrong.";
         check("back-in-time", Tick(900_000), &[(OpStatus::Ok, "Ben’s read at B returns 1."), (OpStatus::Anomaly, old)]);

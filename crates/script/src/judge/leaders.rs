@@ -46,6 +46,6 @@ pub fn shared_term(run: &dyn Recording) -> Option<Violation> {
         let right = second.replica;
         let term = first.term;
         let sentence = format!("r{left} and r{right} were both elected in term {term}, which violates election safety");
-        Some(Violation { sentence, operation: None })
+        Some(Violation { sentence, operations: Vec::new() })
     })
 }

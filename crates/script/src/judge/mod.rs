@@ -41,13 +41,18 @@ const EVENTS_MAX: usize = 120_000;
 /// A broken rule.
 struct Violation {
     sentence: String,
-    /// The operation to highlight, and the time at which it returned.
-    operation: Option<(OpId, Tick)>,
+    /// The operations to highlight, each with the time at which it returned.
+    operations: Vec<(OpId, Tick)>,
 }
 
 impl Violation {
     fn of(operation: &Operation, sentence: String) -> Violation {
-        Violation { sentence, operation: Some((operation.id, operation.returned.unwrap_or(operation.invoked))) }
+        Violation::of_all([operation], sentence)
+    }
+
+    fn of_all<'a>(operations: impl IntoIterator<Item = &'a Operation>, sentence: String) -> Violation {
+        let with_time = |operation: &Operation| (operation.id, operation.returned.unwrap_or(operation.invoked));
+        Violation { sentence, operations: operations.into_iter().map(with_time).collect() }
     }
 }
 
@@ -112,18 +117,16 @@ impl Challenge {
         reads::attribute_reads(&mut run.trace.operations);
         let permanent = self.permanent_violation(&run.trace, scenario, phase);
         let is_permanent = permanent.is_some();
-        let Some(Violation { sentence, operation }) =
+        let Some(Violation { sentence, operations }) =
             permanent.or_else(|| self.final_violation(&run.trace.operations, scenario, phase))
         else {
             return (CheckedRun { run, failure: None, violations: Vec::new() }, false);
         };
         // A lost write becomes visible only in the final reads.
         let last_response = run.trace.operations.iter().filter_map(|operation| operation.returned).max();
-        let violation = operation.map(|(op, at)| (op, if is_permanent { at } else { last_response.unwrap_or(at) }));
-        (
-            CheckedRun { run, failure: Some(Failure::Violated(sentence)), violations: Vec::from_iter(violation) },
-            !is_permanent,
-        )
+        let when_visible = |(op, at)| (op, if is_permanent { at } else { last_response.unwrap_or(at) });
+        let violations = operations.into_iter().map(when_visible).collect();
+        (CheckedRun { run, failure: Some(Failure::Violated(sentence)), violations }, !is_permanent)
     }
 
     /// Finds a violation that no later event can undo.
@@ -189,7 +192,7 @@ fn timeout(request: &Operation, phase: &FinalPhase) -> Violation {
     let crashed: Vec<String> = phase.crashed.iter().map(|server| format!("r{server}")).collect();
     let reason = if crashed.is_empty() { String::new() } else { format!(" with only {} down", crashed.join(" and ")) };
     let sentence = format!("{} at r{} timed out{reason}", describe(request), request.replica);
-    Violation { sentence, operation: None }
+    Violation { sentence, operations: Vec::new() }
 }
 
 /// Names a request, such as `c0’s write of 7`.

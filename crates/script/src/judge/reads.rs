@@ -114,7 +114,9 @@ impl<'a> KeyHistory<'a> {
 
         let [left, right] = [first, other].map(|read| format!("{} at r{}", read.outcome, read.replica));
         let stale = [other, first].into_iter().find(|read| self.missed_write(read).is_some());
-        Some(Violation::of(stale.unwrap_or(other), format!("{} is {left}, and {right}", self.key)))
+        let is_wrong = |read: &&Operation| read.outcome.is_done() && self.is_same_result(read, stale.unwrap_or(other));
+        let wrong = final_reads.iter().copied().filter(is_wrong);
+        Some(Violation::of_all(wrong, format!("{} is {left}, and {right}", self.key)))
     }
 
     fn is_same_result(&self, one: &Operation, other: &Operation) -> bool {

@@ -51,6 +51,7 @@ pub fn view_model<'a>(
         let holding = |line: &String| Holding {
             card: ValueCard::new(if is_value(line) { responses.notation.line(line) } else { line }, ValueStyle::Latest),
             written: written.get(line).copied(),
+            siblings: Vec::new(),
         };
         if let Some(series) = holdings.get_mut(usize::from(server)) {
             series.push(at, lines.iter().map(holding).collect());

@@ -14,6 +14,8 @@ pub struct Holding {
     pub card: ValueCard,
     /// Its key and when it was written, if that is known.
     pub written: Option<(ShortStr, Tick)>,
+    /// When the values were written that are concurrent with it. None of those makes it stale.
+    pub siblings: Vec<Tick>,
 }
 
 /// Returns each server's view over time. A value is stale while another server has a newer one for its key.
@@ -69,8 +71,10 @@ fn card(holding: &Holding, own: &[Holding], all: &[&[Holding]]) -> ValueCard {
     let own_newest = own.iter().filter_map(written_at).max();
 
     // An equal value is no news, however it came about.
-    let is_news =
-        |other: &Holding| written_at(other) > own_newest && own.iter().all(|it| it.card.text != other.card.text);
+    let is_news = |other: &Holding| {
+        written_at(other).is_some_and(|at| Some(at) > own_newest && !holding.siblings.contains(&at))
+            && own.iter().all(|it| it.card.text != other.card.text)
+    };
     let style = if all.iter().copied().flatten().any(is_news) { ValueStyle::Stale } else { holding.card.style };
     ValueCard { style, ..holding.card.clone() }
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_lab_kit::cluster::finite::FiniteRun;
-use faultline_lab_kit::cluster::finite::experiment::ReplicaState;
+use faultline_lab_kit::cluster::finite::experiment::{Experiment, ReplicaState};
 use faultline_lab_kit::cluster::finite::system::System;
 use faultline_lab_kit::cluster::{Participant, TimeSeries, participant_name};
 use faultline_lab_kit::why::Explained;
@@ -69,7 +69,7 @@ fn meters(config: &CapConfig, run: &CapRun) -> Vec<Option<TimeSeries<Meter>>> {
 
     let meters = run.sides.iter().map(|system| {
         let operations = system.stats.operations();
-        payouts(operations).or_else(|| is_distant.then(|| waits(operations, longest_wait)))
+        payouts(&system.stats.experiment).or_else(|| is_distant.then(|| waits(operations, longest_wait)))
     });
     meters.collect()
 }
@@ -86,7 +86,8 @@ fn by_response(operations: &[Operation]) -> Vec<(Tick, &Operation)> {
 }
 
 /// Returns the payouts over time, if the run opens one account and then only reads it or withdraws from it.
-fn payouts(operations: &[Operation]) -> Option<TimeSeries<Meter>> {
+fn payouts(experiment: &Experiment) -> Option<TimeSeries<Meter>> {
+    let operations = experiment.recording.operations();
     let (deposit, later) = operations.split_first()?;
     let Command::Write(Value::Number(balance @ 1..)) = deposit.command else { return None };
     let amount = |operation: &Operation| match operation.command {
@@ -100,11 +101,17 @@ fn payouts(operations: &[Operation]) -> Option<TimeSeries<Meter>> {
         .sum::<Option<i64>>()
         .filter(|asked| *asked > 0)?;
 
-    let mut paid = Vec::new();
+    // The overdraft is at the end of the bar, so that is where a withdrawal from a stale balance goes.
+    experiment.verdicts();
+    let violations = experiment.violating_ops();
+    let is_stale = |operation: &Operation| violations.iter().any(|(op, _)| *op == operation.id);
+
+    let (mut sound, mut stale) = (Vec::new(), Vec::new());
     let mut meter = TimeSeries::default();
     for (at, operation) in by_response(operations).into_iter().filter(|(_, operation)| operation.outcome.is_done()) {
+        let paid = if is_stale(operation) { &mut stale } else { &mut sound };
         paid.extend(amount(operation).map(|amount| (operation.client, amount)));
-        meter.push(at, Meter::payouts(&paid, balance, asked));
+        meter.push(at, Meter::payouts(&[&sound[..], &stale].concat(), balance, asked));
     }
     Some(meter)
 }

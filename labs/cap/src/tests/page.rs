@@ -70,6 +70,22 @@ fn the_picture_shows_what_decided_the_outcome() {
 }
 
 #[test]
+fn the_overdraft_is_the_withdrawal_from_a_stale_balance() {
+    let query = "story=bank&side=ap&lat=2ms&timeout=20ms&at=58ms&do=0 write c0 r0 balance=100;\
+                 20 partition r0 c0 | r1 r2 c1;25 withdraw c0 r0 balance=80;25 withdraw c1 r1 balance=80;60 heal";
+    assert_has(&page::<CapConfig>(query).description(), &["Ana withdrew 80: stale balance"]);
+    check_drawn::<CapConfig>(query, "Ben 80 Ana 80");
+}
+
+#[test]
+fn neither_of_two_concurrent_carts_is_the_old_one() {
+    let query = "story=cart&side=ap&merge=merge&at=100ms&do=0 add c0 r0 cart=milk;30 partition r0 c0 | r1 r2 c1;\
+                 40 add c0 r0 cart=bread;41 add c1 r1 cart=eggs;110 heal;220 read c0 r0 cart";
+    let description = page::<CapConfig>(query).description();
+    assert!(description.contains("bread") && !description.contains("the old"), "{description}");
+}
+
+#[test]
 fn ben_has_no_answer_while_the_class_votes_on_it() {
     assert_eq!(bubbles_of_step::<CapConfig>(5), ["Saved 2", UNKNOWN]);
 }

@@ -1,6 +1,6 @@
 //! [`System`]: a cluster that has run a finite scenario, and its view model.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use faultline_model::analysis::checks::Property;
@@ -76,22 +76,42 @@ impl System {
 
     /// Returns the view model of the run. `responses` are its [own](Self::responses).
     pub fn panel(&self, responses: &Responses) -> Panel {
+        let siblings = self.siblings();
         let held = |series: &TimeSeries<experiment::ReplicaState>| {
-            series.map(|(values, _)| self.holdings(values, responses.notation))
+            series.map(|(values, _)| self.holdings(values, &siblings, responses.notation))
         };
         let holdings: Vec<_> = self.experiment.holdings.iter().map(held).collect();
         Panel { facts: self.facts.clone(), ..finite_panel(&self.index, &holdings, responses) }
     }
 
+    /// Returns, for each write, the writes that some replica keeps beside it under the same key.
+    fn siblings(&self) -> BTreeMap<OpId, BTreeSet<OpId>> {
+        let mut siblings: BTreeMap<OpId, BTreeSet<OpId>> = BTreeMap::new();
+        for (values, _) in self.experiment.holdings.iter().flat_map(TimeSeries::values) {
+            let served = || values.iter().filter(|value| !value.is_hint);
+            for value in served() {
+                let others = served().filter(|other| other.key == value.key && other.write != value.write);
+                siblings.entry(value.write).or_default().extend(others.map(|other| other.write));
+            }
+        }
+        siblings
+    }
+
     /// Returns the cards of a replica's values. A hint is not one of those.
-    fn holdings(&self, values: &[StoredValue], notation: Notation) -> Vec<Holding> {
+    fn holdings(
+        &self,
+        values: &[StoredValue],
+        siblings: &BTreeMap<OpId, BTreeSet<OpId>>,
+        notation: Notation,
+    ) -> Vec<Holding> {
         let mut served: Vec<StoredValue> = values.iter().filter(|value| !value.is_hint).cloned().collect();
         if self.experiment.merges {
             served.dedup_by(merge_siblings);
         }
 
+        let operation = |op: &OpId| self.experiment.recording.operations().get(op.0 as usize);
         let holding = |stored: &StoredValue| {
-            let write = self.experiment.recording.operations().get(stored.write.0 as usize);
+            let write = operation(&stored.write);
             let timestamp = self.timestamps.get(&stored.write).copied();
             let is_sibling = served.iter().filter(|other| other.key == stored.key).count() > 1;
             let caption = match (write, timestamp) {
@@ -101,7 +121,9 @@ impl System {
             };
 
             let card = ValueCard { text: notation.text(stored.key, &stored.value), style: ValueStyle::Latest, caption };
-            Holding { card, written: timestamp.or(write.map(|write| write.invoked)).map(|at| (stored.key, at)) }
+            let written = timestamp.or(write.map(|write| write.invoked)).map(|at| (stored.key, at));
+            let concurrent = siblings.get(&stored.write).into_iter().flatten().filter_map(operation);
+            Holding { card, written, siblings: concurrent.map(|write| write.invoked).collect() }
         };
         served.iter().map(holding).collect()
     }

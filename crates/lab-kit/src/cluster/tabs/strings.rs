@@ -217,7 +217,9 @@ pub fn guarantee(property: Property) -> &'static str {
         Property::NoAckedWriteLost => {
             "Every acknowledged write survives, unless a later write that had seen it replaces it (durability)."
         }
-        Property::NoStaleRead => "Each read returned the latest completed write, or one that was still in progress.",
+        Property::NoStaleRead => {
+            "Each read returned the latest completed write, or one that overlapped that write or the read."
+        }
         Property::ReadYourWrites => "Each client saw its own writes, or newer ones.",
         Property::MonotonicReads => "No client read an older value after a newer one.",
         Property::Linearizable => "All operations fit into one order, as if there were only one copy.",

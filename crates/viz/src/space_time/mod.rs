@@ -9,7 +9,7 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::format::pluralise;
 use yew::prelude::*;
 
-pub use self::player::with_playhead;
+pub use self::player::{LazyPanel, with_playhead};
 pub use self::window::Window;
 use crate::chart::axis;
 use crate::cluster::actions::{UserAction, UserActionKind, is_link_down};
@@ -244,7 +244,10 @@ impl SpaceTime<'_> {
         let Some(said) = self.panel.speech.get(usize::from(client)) else { return };
 
         // The first client's lane is at the top, and the other clients' lanes are at the bottom.
-        let y = self.y(Participant::Client(client)).unwrap_or_default() + if client == 0 { -8.0 } else { 18.0 };
+        let lane = self.y(Participant::Client(client)).unwrap_or_default();
+        let [above, below] = [lane - 8.0, lane + 18.0];
+        let [outside, inside] = if client == 0 { [above, below] } else { [below, above] };
+
         let mut remarks = new_words(said, [self.window.from, self.end()]);
         remarks.sort_by_cached_key(|(_, speech)| speech.expression == Expression::Calm);
 
@@ -255,8 +258,12 @@ impl SpaceTime<'_> {
                 Expression::Good | Expression::Failed => "start",
             };
             let remark = speech_in_words(speech);
-            let width = text_width(&remark, FONT_SIZE);
-            words.add(class, ((self.x(at) - width / 2.0).min(self.width - width - 4.0).max(LEFT), y), remark);
+
+            // A remark ends at its time, so that a playhead that stops there does not veil half of it.
+            let [before, after] = [self.x(at) - text_width(&remark, FONT_SIZE), self.x(at)];
+            let x = if before >= LEFT { before } else { after };
+            let is_crowded_result = speech.expression != Expression::Calm && words.is_taken((x, outside), &remark);
+            words.add(class, (x, if is_crowded_result { inside } else { outside }), remark);
         }
     }
 }
@@ -271,15 +278,21 @@ struct Words {
 
 impl Words {
     /// Adds a text, unless its place is taken.
-    fn add(&mut self, class: &'static str, (x, y): Point, words: String) {
-        let width = text_width(&words, FONT_SIZE) + 6.0;
-        let covers = |((other_x, other_y), other_width): &(Point, f64)| {
-            (y - other_y).abs() < FONT_SIZE && x < other_x + other_width && *other_x < x + width
-        };
-        if !self.taken.iter().any(covers) {
-            self.taken.push(((x, y), width));
-            self.views.push(text(class, (x, y), FONT_SIZE, words));
+    fn add(&mut self, class: &'static str, start: Point, words: String) {
+        if !self.is_taken(start, &words) {
+            self.taken.push((start, Words::room(&words)));
+            self.views.push(text(class, start, FONT_SIZE, words));
         }
+    }
+
+    fn is_taken(&self, (x, y): Point, words: &str) -> bool {
+        self.taken.iter().any(|((other_x, other_y), other_width)| {
+            (y - other_y).abs() < FONT_SIZE && x < other_x + other_width && *other_x < x + Words::room(words)
+        })
+    }
+
+    fn room(words: &str) -> f64 {
+        text_width(words, FONT_SIZE) + 8.0
     }
 }
 

@@ -1,5 +1,6 @@
 //! A finished run's space-time diagram with a playhead: a veil over the future, a click to seek, and a zoom.
 
+use std::cell::LazyCell;
 use std::rc::Rc;
 
 use faultline_model::units::tick::Tick;
@@ -15,10 +16,13 @@ use crate::fault_menu::ClusterControls;
 use crate::playback::Playhead;
 use crate::playback::trace_index::TraceIndex;
 
+/// A run's panel, which is built when its diagram is first drawn, so that a press does not wait for it.
+pub type LazyPanel = LazyCell<Panel, Box<dyn FnOnce() -> Panel>>;
+
 /// Renders the diagram of a run and its panel, `width` units wide.
 pub fn with_playhead(
     index: &Rc<TraceIndex>,
-    panel: Rc<Panel>,
+    panel: Rc<LazyPanel>,
     playhead: &Playhead,
     controls: &ClusterControls,
     width: f64,

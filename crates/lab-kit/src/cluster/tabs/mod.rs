@@ -23,7 +23,7 @@ use faultline_viz::event_log::event_log;
 use faultline_viz::fault_state::ClusterState;
 use faultline_viz::names::Names;
 use faultline_viz::replica_table::replica_table;
-use faultline_viz::space_time::{diagram_width, with_playhead};
+use faultline_viz::space_time::{LazyPanel, diagram_width, with_playhead};
 use faultline_viz::strings::summary_at;
 use yew::prelude::*;
 
@@ -212,16 +212,14 @@ impl<C: SimConfig> ClusterTabProps<C> {
         })
     }
 
-    /// Renders the space-time diagrams. They follow the playhead, so only an open tab has them.
+    /// Renders the space-time diagrams. A closed tab has them too, because they can be saved as images.
     fn diagram(&self) -> Html {
-        if !self.layout.is_open(Tab::Run) {
-            return placeholder();
-        }
-
         let width = diagram_width(self.layout.viewport.is_narrow);
         let diagram = |system: &System, _: &'static str| {
-            let panel =
-                self.playhead.cached(MemoKey::new(Identity::of(&system.index)), || system.panel(&system.responses()));
+            let drawn = system.clone();
+            let panel = self.playhead.cached(MemoKey::new(Identity::of(&system.index)), || {
+                LazyPanel::new(Box::new(move || drawn.panel(&drawn.responses())))
+            });
             with_playhead(&system.index, panel, &self.playhead, &self.controls(system), width)
         };
         client_only(|| {

@@ -193,7 +193,7 @@ test("a crowded run draws most of its messages as dots", async ({ page }) => {
   const steps = [0, 1, 2, 3, 4, 5, 6, 7, 8].map((n) => `0 write c${n} r${n} k${n}=1`).join(";");
   const lab = await openLab(page, "quorum", `n=9&lat=20ms&do=${steps}&at=30ms`);
   const cards = lab.cluster.locator(".flying > g");
-  await expect(cards).toHaveCount(10);
+  await expect(cards).toHaveCount(24);
   const dots = (await lab.cluster.locator(".crowd").getAttribute("d")).match(/M/g);
-  expect(dots.length + 10, "each of nine coordinators writes to eight others").toBe(72);
+  expect(dots.length + 24, "each of nine coordinators writes to eight others").toBe(72);
 });

@@ -110,12 +110,7 @@ fn add_arm(layout: &mut ClusterLayout, cast: &Cast, Route { client, server: coor
         // A farther replica has a higher arc.
         let control_y = y + side * (end.0 - start.0).abs() / 9.0;
         let curve = [start, (start.0.midpoint(end.0), control_y), (end.0, control_y), end];
-        let can_partition = layout.find_link(Server(coordinator), Server(server)).is_none();
-        layout.links.push(LinkCurve {
-            can_partition,
-            mark_at: 0.62,
-            ..LinkCurve::new(Server(coordinator), Server(server), curve)
-        });
+        layout.links.push(LinkCurve { mark_at: 0.62, ..LinkCurve::new(Server(coordinator), Server(server), curve) });
     }
 }
 

@@ -158,7 +158,13 @@ fn add_clients(layout: &mut ClusterLayout, geometry: Geometry, cast: &Cast) {
         let (width, height) = geometry.size;
         let seat_width = geometry.bubble.0.min(geometry.margin() - 4.0);
         let area = Rect::new((edge.away(width / 2.0, (width - seat_width) / 2.0), height / 2.0), (seat_width, height));
-        layout.seat(client, cell(area, usize::from(client != neighbours[0]), 2), edge);
+        let is_lower = client != neighbours[0];
+        layout.seat(client, cell(area, usize::from(is_lower), 2), edge);
+
+        // Above the lower bubble, a label that is wider than the seat would cover a replica's value.
+        if let Some((_, spot)) = layout.label_spots.last_mut().filter(|_| is_lower && layout.is_narrow) {
+            *spot = Some((edge.away(area.centre.0, -1.25 * seat_width), height - BUBBLE_LABEL_DISTANCE));
+        }
     }
 }
 

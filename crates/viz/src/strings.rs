@@ -1,7 +1,6 @@
 //! UI strings of the shared visualisations: labels, and protocol-independent descriptions of a run.
 
 use faultline_model::sim::scenario::{BadStep, ms};
-use faultline_model::sim::trace::Recording;
 use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
 

@@ -4,7 +4,6 @@ use std::ops::RangeInclusive;
 
 use faultline_model::partitioning::store::{Hop, StoreRun};
 use faultline_model::sim::network::for_each_link;
-use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::scenario::{Action, Links};
 use faultline_model::sim::trace::{DeliveryStatus, Event, EventKind, Recording};
 use faultline_model::units::ids::{Endpoint, MessageId};

@@ -38,7 +38,7 @@ pub fn comparison(props: &FamiliesTabProps) -> Html {
     panel("compared", strings::COMPARED, vec![table(strings::COMPARED, &columns, rows), hint(COMPARED_HINT)])
 }
 
-/// Like [`value`], with rounded times.
+/// Like [`strings::value`], with rounded times.
 fn table_cell(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, measure: Measure) -> String {
     match (measure, stats.latency) {
         (Measure::Median, Some(latency)) => wait(latency.median),
@@ -51,7 +51,7 @@ fn table_cell(config: &FamiliesConfig, strategy: Family, stats: &ClientStats, me
     }
 }
 
-/// Like [`measure`], whose labels are fixed because reports use them, but in the standard terms.
+/// Like [`strings::measure`], whose labels are fixed because reports use them, but in the standard terms.
 fn table_heading(of: Measure) -> &'static str {
     match of {
         Measure::Refused => "Requests that did not succeed",

@@ -19,7 +19,6 @@ use crate::cluster::ClusterLab;
 use crate::scenario::SimConfig;
 use crate::scenario::actions::user_actions;
 use crate::scenario::live_params::phases;
-use crate::settings::setting::Config;
 
 /// Delay before recomputing, in milliseconds: one frame, so that the browser can paint the action.
 const PAINT_MS: u32 = 20;

@@ -27,7 +27,7 @@ pub struct InlineInputProps {
     /// Inclusive minimum and maximum.
     pub range: [u32; 2],
     pub number: u32,
-    /// Receives a valid number, and whether it continues a burst of typing.
+    /// Receives a valid number, and its undo step.
     pub on_change: Callback<(u32, UndoStep)>,
 }
 

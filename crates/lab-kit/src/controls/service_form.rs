@@ -149,8 +149,8 @@ fn blank_name<C: Config>(key: &str) -> &'static str {
     C::SETTINGS.iter().find(|row| row.key == key).map_or("", |row| row.label)
 }
 
-/// Renders the words "300 requests a second", with a field and a choice of unit. `on_change` also receives whether
-/// the change continues a burst of typing.
+/// Renders the words "300 requests a second", with a field and a choice of unit. `on_change` also receives the
+/// undo step.
 fn arrival_inputs(arrivals: Arrivals, on_change: Callback<(Arrivals, UndoStep)>) -> Html {
     let on_number = on_change.reform(move |(hundredths, undo_step)| (Arrivals { hundredths, ..arrivals }, undo_step));
     let on_unit = on_change.reform(move |event: Event| {

@@ -42,7 +42,7 @@ pub enum Press {
     Show(InquiryView),
     Watch(Watched),
     Undo,
-    /// Ends the inquiry, and lets the run on screen go on if the flag is set.
+    /// Ends the inquiry, and then pauses or plays the run on screen.
     Leave(AfterJump),
 }
 

@@ -144,6 +144,7 @@ pub fn reliability_panel(run: &AvailabilityRun, calendar: Calendar) -> Html {
         return placeholder();
     };
     let system = exact.system;
+
     let per_year = |period| Tick::YEAR.0 as f64 / calendar.length(period).0 as f64;
     let rate = |(name, n, period): (&'static str, f64, Period)| match same_availability(system, n * per_year(period)) {
         Some(rates) => {
@@ -159,6 +160,7 @@ pub fn reliability_panel(run: &AvailabilityRun, calendar: Calendar) -> Html {
         "Time between outages (MTBF)",
         "Chance of a month without failure",
     ]);
+
     panel(
         "rhythms",
         strings::RELIABILITY,

@@ -12,11 +12,12 @@ use faultline_lab_kit::settings::setting::{
     BoolSetting, ChoiceSetting, Config, Control, DURATION_FIELD, DurationSetting, Lens, OFF_ON, PercentSetting,
     Setting, SettingValue, SliderSetting, TextSetting, row, state_row,
 };
+use faultline_lab_kit::why::timeouts;
 use faultline_lab_kit::{lens, scenario_field};
 use faultline_model::protocols::leaderless::{Conflicts, Distances, Leaderless, Repair};
 use faultline_model::protocols::quorum_system::RoundTrips;
 use faultline_model::protocols::version::COUNTED_MAX;
-use faultline_model::sim::latency::{Latency, Leg, Locality};
+use faultline_model::sim::latency::Latency;
 use faultline_model::sim::network::NetworkSetup;
 use faultline_model::sim::world::Setup;
 use faultline_model::units::decimal::Decimal;
@@ -461,9 +462,7 @@ impl Config for QuorumConfig {
             self.forget_earlier_quorums();
         }
 
-        let round_trip_ms =
-            self.latency.mean_ms(Leg::Write, Locality::Remote) + self.latency.mean_ms(Leg::Ack, Locality::Remote);
-        let round_trip = Tick::from_millis(round_trip_ms.ceil() as u64);
+        let round_trip = timeouts::round_trip(self.latency);
         if key == "lat" && round_trip >= self.timeout {
             self.timeout = (round_trip + round_trip).min(TIMEOUT_MAX);
         }

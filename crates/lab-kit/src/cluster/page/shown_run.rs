@@ -55,7 +55,7 @@ pub fn use_shown_run<C: ClusterLab>(
     reached: Tick,
 ) -> ShownRun {
     let config = &session.config;
-    let is_live = config.scenario().live.until.is_some();
+    let is_live = config.is_live();
 
     let live = use_live_run(config, reached, session.is_user_edit);
 

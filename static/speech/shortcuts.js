@@ -8,6 +8,7 @@ const HEADING = "The system now";
 const MAIN_MOVE = ".panel-body .guide:not(.play) .moves > :is(.primary, .guess)";
 /** Where the main action is if the guide neither has nor names it. The first match that is on screen wins. */
 const MAIN_ACTIONS = [
+  ".lab-board .primary",
   "[data-mode=play] #canvas [tabindex='0']:not([data-term])",
   ".panel-body .controls :is(input, select, button)",
   "#canvas svg [tabindex='0']",

@@ -31,6 +31,7 @@ const CASES = {
   "nine-slider": { path: NINE_IN_A_ROW, presses: "#w" },
   map: { path: NINE_IN_A_ROW, presses: "#w", follows: ".pair-map :checked" },
   partition: { path: "cap/?live=on&side=both", presses: "#picture [aria-label$='the network']" },
+  drag: { path: "cap/?side=cp&nodes=5&cut=3&at=209ms", presses: ".drag-surface", follows: ".scoreboard", drags: true },
   nine: { path: "quorum/?n=9&r=1&w=1&do=&live=160ms" },
   busy: { path: `quorum/?n=9&r=1&w=1&lat=20ms..60ms&do=${BUSY}`, starts: "button.play" },
   short: { path: "quorum/?do=&live=600ms", presses: SERVER },
@@ -43,15 +44,20 @@ const browser = await chromium.launch({ executablePath: process.env.FAULTLINE_CH
 
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
-/** In the page: presses a button or moves a slider at the start of a frame, and returns the time until it is painted. */
+/** In the page: presses a button, or moves a slider or a held pointer, at the start of a frame, and returns the time until it is painted. */
 async function pressOnce([selector, value, follows]) {
   await new Promise(requestAnimationFrame);
   const [start, control] = [performance.now(), document.querySelector(selector)];
-  const shown = () =>
-    document.querySelector(follows ?? selector).getAttribute("aria-label") ??
-    document.querySelector(`output[for=${control.id}]`).textContent;
+  const isDrag = control.matches(".drag-surface");
+  const shown = () => {
+    const watched = document.querySelector(follows ?? selector);
+    if (isDrag) return watched.textContent;
+    return watched.getAttribute("aria-label") ?? document.querySelector(`output[for=${control.id}]`).textContent;
+  };
   const before = shown();
-  if (control.type === "range") {
+  if (isDrag) {
+    control.dispatchEvent(new PointerEvent("pointermove", { bubbles: true, isPrimary: true, pointerId: 1, clientX: value }));
+  } else if (control.type === "range") {
     control.value = value;
     control.dispatchEvent(new InputEvent("input", { bubbles: true }));
   } else {
@@ -80,8 +86,17 @@ async function countFrames(duration) {
   return { frames, fps: (1_000 * frames) / (now - start), flying };
 }
 
+/** Takes hold of CAP's fault line in the third gap, and returns the x of the second gap and of the third. */
+async function holdFaultLine(page) {
+  const knobs = [page.locator(".other-gap .knob").nth(1), page.locator(".knob.open")];
+  const [second, third] = await Promise.all(knobs.map((knob) => knob.boundingBox()));
+  await page.mouse.move(third.x + third.width / 2, third.y + third.height / 2);
+  await page.mouse.down();
+  return [second, third].map(({ x, width }) => x + width / 2);
+}
+
 /** Opens a case, and passes each of its measurements to `note`. */
-async function measure(site, { path, presses, follows, starts, values = [4, 5, 4, 3, 2, 3] }, note) {
+async function measure(site, { path, presses, follows, starts, drags, values = [4, 5, 4, 3, 2, 3] }, note) {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -97,10 +112,11 @@ async function measure(site, { path, presses, follows, starts, values = [4, 5, 4
   await page.locator(".drawers").waitFor({ state: "attached" });
   await sleep(SETTLE_MS);
   if (starts) await page.click(starts);
+  const targets = drags ? await holdFaultLine(page) : values;
   for (const rate of SLOWDOWNS) {
     await session.send("Emulation.setCPUThrottlingRate", { rate });
     for (let nth = 0; presses && nth < N_PRESSES; nth += 1) {
-      const [ms, cpu] = await withCpu(pressOnce, [presses, values[nth % values.length], follows]);
+      const [ms, cpu] = await withCpu(pressOnce, [presses, targets[nth % targets.length], follows]);
       note(`${rate}x`, ms);
       if (rate === 1) note("cpu", cpu);
       await sleep(PAUSE_MS);

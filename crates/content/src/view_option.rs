@@ -18,8 +18,6 @@ pub enum ViewOption {
     Fog,
     /// Shows how long Ben waits.
     Timed,
-    /// Offers only the choice between CP and AP.
-    SystemOnly,
     /// Sets the step's table as the letters of an acronym.
     Acronym,
     /// Plays the simulated year.
@@ -76,7 +74,6 @@ const WORDS: &[(ViewOption, &str)] = &[
     (ViewOption::AsS3, "as-s3"),
     (ViewOption::Fog, "fog"),
     (ViewOption::Timed, "timed"),
-    (ViewOption::SystemOnly, "system-only"),
     (ViewOption::Acronym, "acronym"),
     (ViewOption::PlayYear, "play-year"),
     (ViewOption::Nines, "nines"),

@@ -11,6 +11,7 @@ use faultline_model::sim::history::{Command, Operation, Outcome, Value};
 use faultline_model::units::prng;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::{self, strip_terms};
+use faultline_platform::query::encode_query;
 use faultline_viz::cluster::actions::UserActionKind;
 use faultline_viz::cluster::caption::{CaptionOptions, caption};
 use faultline_viz::cluster::clients::Summarise;
@@ -64,7 +65,7 @@ pub fn check_from<C: LabSpec + ClusterLab>(query: &str) {
 fn press_randomly<C: LabSpec + ClusterLab>(query: &str, rng: &mut impl Rng) -> (PageState<C>, Tick) {
     let (live, mut state) = (Probe::<C>::LIVE.expect("a live lab"), open::<C>(query));
     if scene::live_until(state.scene()).is_none() {
-        state = open("live=on");
+        state = open(&encode_query(C::LIVE_QUERY));
     }
     let time_scale = state.scene().strings().time_scale;
     let mut at = scene::live_until(state.scene()).expect("a live run");

@@ -13,6 +13,7 @@ pub const MENU: &str = "M-8-6H8M-8 0H8M-8 6H8";
 pub const TICK: &str = "M-7 .5-2.5 5 7-5.5";
 pub const CROSS: &str = "M-5.5-5.5 5.5 5.5M5.5-5.5-5.5 5.5";
 pub const ARROW: &str = "M-8 0H7M1-6 7 0 1 6";
+pub const LEFT_RIGHT: &str = "M-9 0H9M-5-4.5-9.5 0-5 4.5M5-4.5 9.5 0 5 4.5";
 pub const UP: &str = "M-6 3 0-3 6 3";
 pub const DOWN: &str = "M-6-3 0 3 6-3";
 pub const LEFT: &str = "M3-6-3 0 3 6";

@@ -2,10 +2,10 @@
 //! answers anyway.
 //!
 //! - `settings` maps the URL to a configuration
-//! - `run` simulates `finite` scenarios, and `live` runs of a `register` or a `bank`. Its `verdict` says which of C, A
-//!   and P a system shows
-//! - `picture` lays out the shared cluster picture, and adds the `triangle`
-//! - `view` is the page with its controls, `tabs` has the theory, and `problems` sets exam problems
+//! - `run` simulates `finite` scenarios, among them Play's three `acts`, and `live` runs of a `register` or a `bank`
+//! - `picture` lays out the shared cluster picture as a row with a fault line
+//! - `view` is the page, with the `board` beside the picture and the `handles` in it
+//! - `tabs` has the theory, and `problems` sets exam problems
 
 mod picture;
 mod problems;

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use faultline_lab_kit::cluster::{
     ClientHistory, ClusterLab, ClusterLayout, ClusterPicture, Counter, LiveStrings, LogRecorder, LogState, Notation,
     Panel, Participant, READ_WRITE_GUARANTEES, REFUSED, RunViewModel, client_history, explain_from_facts,
-    leader_workload, message_hops, participant_name, with_clients,
+    leader_workload, participant_name, trace_hops, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::quorum_system::members;
@@ -23,7 +23,6 @@ use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::{Anchor, Label, Term, Tone};
 use faultline_viz::names::Names;
-use faultline_viz::narrated::Narrated;
 
 use super::layout::{N_CARDS, cluster_layout};
 use super::settings::{LeaderConfig, Reader};
@@ -96,8 +95,7 @@ fn view_model(trace: Rc<Trace<SingleLeader>>, facts: Rc<RunFacts>, logs: LogReco
     let mut committed_at = BTreeMap::new();
     committed_at.extend(writes.filter_map(|write| Some((write.values[0]?, write.invoked))));
 
-    let trace = Rc::new(Narrated::new(trace));
-    let hops = message_hops(&*trace, Notation::counting_from(0)).filter(|hop| !hop.is_routine).collect();
+    let hops = trace_hops(&*trace, Notation::counting_from(0)).filter(|hop| !hop.is_routine).collect();
     let panel = Panel { hops, requests, speech, facts: Some(facts.clone()), ..logs.into_panel(N_CARDS, &committed_at) };
     let explain = explain_from_facts(facts, Names::LETTERS, ops, |_| None);
     RunViewModel { panels: vec![panel], results, bands: Vec::new(), explain, traces: vec![trace] }

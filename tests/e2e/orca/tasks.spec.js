@@ -90,6 +90,18 @@ test("the CAP choice", async ({ arrive }) => {
   await student.expectToHear(/You kept A and gave up C: an AP system\./);
 });
 
+test("who pays for a partition", async ({ arrive }) => {
+  const student = await arrive("labs/cap/?mode=play");
+  await student.activate(MAIN_ACTION);
+  await student.expectToHear(/^Partition the network/);
+  await student.press("Return");
+  await student.expectToHear(/S3 cannot reach a majority, so it refuses Ben/);
+
+  await student.pressUntil("Tab", /Fault line/);
+  await student.press("Left");
+  await student.expectToHear(/between S1 and S2/, /S1 cannot reach a majority, so it refuses Ana/);
+});
+
 test("adding a spare", async ({ arrive }) => {
   const student = await arrive("labs/availability/?mode=play");
   await student.activate(/^Describe/);

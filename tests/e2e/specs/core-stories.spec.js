@@ -74,9 +74,9 @@ const STORIES = {
   },
 
   async cap(page, expectStep) {
-    const { story, press, stage, controls } = labPage(page, "cap");
-    const lostCorners = stage.getByRole("img", { name: /^\w+: lost/ });
-    const [refused, stale] = ["Availability: lost: Ben was refused", "Consistency: lost: Ben got a stale value"];
+    const { story, press, stage } = labPage(page, "cap");
+    const lostCorners = page.getByRole("img", { name: /: violated$/ });
+    const [refused, stale] = ["Availability: violated", "Consistency: violated"];
     await expectStep(1, "that is consistency");
     await press("Partition the network");
     await expectStep(2, "What do you tell Ben?");
@@ -113,11 +113,11 @@ const STORIES = {
     await expectStep(5, /Ben waits 6\sms instead of 18, but gets the old 1/);
 
     await story.follow("Compare CP and AP");
-    await expectStep(6, "Compare both designs in one partition.");
-    await controls.getByRole("radio", { name: "AP", exact: true }).check();
+    await expectStep(6, "Press CP and AP.");
+    await page.getByRole("radio", { name: /^AP/ }).check();
     await expect(lostCorners).toHaveCount(1);
     await expect(lostCorners).toHaveAccessibleName(stale);
-    await expectStep(6, "Compare both designs in one partition.");
+    await expectStep(6, "Press CP and AP.");
   },
 
   async availability(page, expectStep) {
@@ -174,7 +174,7 @@ const STORIES = {
 /** Returns the controls that a step needs outside its picture. Visitors come for the sliders, so step 1 has them too. */
 function controlsOf(lab, step) {
   if (lab.id === "quorum" && [1, 4, 5].includes(step)) return ["n", "w", "r"].map(lab.sliderOf);
-  if (lab.id === "cap" && step === 6) return [lab.controls.getByRole("radiogroup", { name: "System" })];
+  if (lab.id === "cap" && step === 6) return [lab.page.locator(".cap-triangle"), lab.page.locator(".scoreboard")];
   return [];
 }
 

@@ -63,6 +63,7 @@ test.describe("without motion", () => {
     await page.setViewportSize({ width: 768, height: 900 });
     const lab = await openLab(page, "cap", "step=6");
     for (const part of [lab.story.caption, lab.story.next, lab.tabs.tab("Theory")]) await expect(part).toBeInViewport();
+    await lab.open("live=96ms&workload=value&do=");
     const [cp, ap] = await Promise.all([0, 1].map((nth) => lab.stage.locator(".people-picture").nth(nth).boundingBox()));
     expect(ap.x).toBe(cp.x);
     expect(ap.y).toBeGreaterThanOrEqual(cp.y + cp.height);

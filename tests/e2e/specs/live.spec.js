@@ -64,7 +64,7 @@ test.describe("on a phone-sized screen with reduced motion", () => {
     for (const part of live.essentials) await expect(part).toBeInViewport({ ratio: 0.98 });
     await press("Partition the network");
     await playback.stepUntil(async () => expect(await live.tally.textContent()).toContain("with a failed request"));
-    await expect(stage.getByRole("group", { name: /^CP bank/ }).locator(".cap-meter .over")).toHaveCount(0);
+    await expect(stage.getByRole("group", { name: /^CP bank/ })).not.toContainText("stale balance");
   });
 });
 

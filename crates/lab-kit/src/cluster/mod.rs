@@ -16,7 +16,7 @@ pub mod tabs;
 pub use faultline_viz::cluster::actions::{UserActionKind, server_list};
 pub use faultline_viz::cluster::clients::{ClientHistory, CompletedOp, client_history, with_clients};
 pub use faultline_viz::cluster::draw::participant_name;
-pub use faultline_viz::cluster::hops::message_hops;
+pub use faultline_viz::cluster::hops::trace_hops;
 pub use faultline_viz::cluster::layout::{Bubble, ClientSlot, ClusterLayout};
 pub use faultline_viz::cluster::notation::Notation;
 pub use faultline_viz::cluster::responses::REFUSED;

@@ -40,7 +40,7 @@ pub trait ClusterPicture: SimConfig {
         None
     }
 
-    /// Draws the lab's own elements into the picture, such as the corners of the CAP triangle.
+    /// Draws the lab's own elements into the picture, such as the logs of Raft's servers.
     fn overlay(_: &OverlayContext) -> Html {
         Html::default()
     }
@@ -52,9 +52,6 @@ pub trait ClusterPicture: SimConfig {
 
     /// See [`PageSlots::is_picture_tall`](crate::frame::PageSlots::is_picture_tall).
     const IS_TALL: bool = false;
-
-    /// Renders a sentence under the controls about what the picture shows at a time.
-    const RULE: Option<fn(&Canvas, Tick) -> Html> = None;
 
     /// Returns whether the user builds this finite scenario by pressing its picture. Its steps then count as their moves.
     fn is_built_by_presses(&self) -> bool {

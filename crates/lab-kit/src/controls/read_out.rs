@@ -30,7 +30,6 @@ pub struct ReadOut {
 #[derive(Clone, Copy)]
 pub enum Glyph {
     Crash,
-    Partition,
     /// The ring of a writer, filled by a share of the timeout.
     WriteWait(f64),
     /// The ring of a reader, filled by a share of the timeout.
@@ -100,7 +99,6 @@ impl Glyph {
         let centre = (0.0, 0.0);
         match self {
             Glyph::Crash => html! { <>{ rect("", (-10, -13), (20, 26)) }{ path("", icon::CRASH.to_owned()) }</> },
-            Glyph::Partition => path("", icon::SCISSORS.to_owned()),
             Glyph::WriteWait(share) => ring("write", centre, RING_RADIUS, share),
             Glyph::ReadWait(share) => ring("read", centre, RING_RADIUS, share),
             Glyph::Risk(share) => ring("pie", centre, PIE_RADIUS, share.max(SLICE_MIN)),

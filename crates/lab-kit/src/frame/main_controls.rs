@@ -40,12 +40,14 @@ impl Controls {
         let items = self.items.iter().filter(|item| !brought.contains(&item.keys));
         let n_taken = brought.len() + items.clone().filter(|item| is_needed(item)).count();
         let mut n_free = self.n_main.unwrap_or(if is_crowded { 0 } else { N_MAIN }).saturating_sub(n_taken);
+        let board = self.board.as_ref().filter(|_| layout.room.tab().is_none());
         let mut main = Vec::new();
         let mut others = Vec::new();
         for item in items {
             let fills = !is_needed(item) && !item.is_unused && !layout.mode.locks(item.keys) && n_free > 0;
             n_free -= usize::from(fills);
-            let list = if has_main && (fills || is_needed(item)) { &mut main } else { &mut others };
+            let is_on_board = board.is_some_and(|board| board.changes(item.keys));
+            let list = if has_main && !is_on_board && (fills || is_needed(item)) { &mut main } else { &mut others };
             list.push(html! { <div key={item.keys} class="control">{ lockable(item.keys, item.view.clone()) }</div> });
         }
         [main, others]

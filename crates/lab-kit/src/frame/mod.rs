@@ -30,6 +30,7 @@ use self::share::fingerprint_notice;
 pub use self::stage::{STAGE_ID, caption, caption_of, squared};
 use super::controls::Controls;
 use super::layout::LabLayout;
+use crate::controls::list::ControlItem;
 use crate::controls::undo_keys;
 use crate::guide::presenter::PresenterMode;
 use crate::page_state::session::Session;
@@ -79,6 +80,12 @@ pub struct PageSlots<'a> {
 }
 
 impl PageSlots<'_> {
+    /// Returns the lab's board, if the guide is open and has its picture.
+    fn board(&self, layout: &LabLayout) -> Option<&ControlItem> {
+        let has_place = layout.room.tab().is_none() && layout.access.shown.picture && self.inquiry.is_none();
+        self.controls.board.as_ref().filter(|_| has_place)
+    }
+
     /// Renders the notice that the run on screen does not have the `expected` fingerprint.
     fn mismatch_notice(&self, expected: Option<&str>) -> Html {
         match self.fingerprint {
@@ -132,7 +139,7 @@ impl LabLayout {
         html! {
             <div class="bench" data-room={self.room.name()} data-tab={panel::tab_id(self.room.tab())}
                 data-selecting={page.selection.is_some().then_some("")} data-goal={is_goal.then_some("")}
-                data-priced={page.controls.is_priced.then_some("")}
+                data-priced={page.controls.is_priced.then_some("")} data-board={page.board(self).map(|_| "")}
                 data-no-input={(!has_input).then_some("")} onkeydown={self.room.on_escape()}>
                 <Bar share_hosts={self.share_hosts.clone()}>{ bar::mode_switch(self) }</Bar>
                 { panel::tab_list(self, page) }

@@ -53,6 +53,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
     // Where the stage has no room for the strip, the Run tab shows it.
     let has_strip = !room.has_strip(page.is_picture_tall) && layout.is_open(Tab::Run) && shown.picture;
     let strip = if has_strip { page.strip.clone() } else { None };
+    let board = page.board(layout);
     let plays_finished_run =
         page.playhead.as_ref().is_some_and(|playhead| playhead.is_playing && !playhead.is_open_ended());
     let status = RunStatus { is_stale: page.is_stale, is_playing: plays_finished_run, is_estimating: false };
@@ -73,6 +74,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
                     { in_tab(layout, Tab::Working, working(layout, page, shown)) }
                 </div>
                 <ContextProvider<RunStatus> context={status}>{ page.tabs.clone() }</ContextProvider<RunStatus>>
+                <div class="lab-board" hidden={board.is_none()}>{ for board.map(|board| board.view.clone()) }</div>
                 <fieldset class="controls" aria-label="Main controls" hidden={!has_controls}>
                     <div class="goal-host" ref={&layout.goal_host}></div>
                     <>{ for main }</>

@@ -163,6 +163,11 @@ pub trait Explained: Rerun {
         Tick::from_millis(100)
     }
 
+    /// Returns when the act at a time began, if the run is played in acts. Play then never pauses at an anomaly.
+    fn start_of_act(&self, _at: Tick) -> Option<Tick> {
+        None
+    }
+
     /// Returns how much of the run is played before each moment.
     fn lead_in(&self) -> Tick {
         Tick::from_millis(8)

@@ -13,7 +13,7 @@ pub struct Notice {
 }
 
 /// Returns the gravity of an anomaly, the gravest first. Failed reads and writes share theirs.
-fn rank(anomaly: &Anomaly) -> AnomalyKind {
+pub fn rank(anomaly: &Anomaly) -> AnomalyKind {
     anomaly.kind.min(AnomalyKind::FailedWrite)
 }
 

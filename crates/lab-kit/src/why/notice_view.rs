@@ -3,6 +3,7 @@
 use std::cell::Cell;
 
 use faultline_model::analysis::explain::Anomaly;
+use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_platform::format::capitalised;
 use faultline_ui::term::with_terms;
@@ -30,6 +31,10 @@ thread_local! {
 /// Shows the notice that stands, and sets the next pause.
 pub fn show_notice<C: Explained>(context: &WhyContext<C>, state: &WhyState, on_ask: &Callback<Subject>) -> Why {
     let WhyContext { session, layout, playhead, run, .. } = context;
+    if let Some(start) = session.config.start_of_act(playhead.at) {
+        return Why { offer: ask_about_act(run, start, on_ask), ..Why::default() };
+    }
+
     let surprises = session.config.surprises(&run.systems[0]);
     let anomalies: Vec<&[Anomaly]> = match &surprises {
         Some(surprises) => vec![surprises],
@@ -111,6 +116,16 @@ fn ask_about_latest(run: &RunOnScreen, on_ask: &Callback<Subject>) -> Option<Htm
     (Some(latest.at) > last_move).then(|| ask_button("why-beside", run, system, *latest, on_ask))
 }
 
+/// Renders the button that asks about the gravest anomaly so far of the act that began at `start`.
+fn ask_about_act(run: &RunOnScreen, start: Tick, on_ask: &Callback<Subject>) -> Option<Html> {
+    let systems = run.systems.iter().enumerate();
+    let anomalies = systems.flat_map(|(system, facts)| facts.anomalies().iter().map(move |anomaly| (system, anomaly)));
+    let of_act = anomalies.filter(|(_, anomaly)| (start..=run.reached).contains(&anomaly.at));
+
+    let (system, gravest) = of_act.min_by_key(|(_, anomaly)| (notice::rank(anomaly), anomaly.at))?;
+    Some(ask_button("why-beside", run, system, *gravest, on_ask))
+}
+
 fn ask_button(
     class: &'static str,
     run: &RunOnScreen,
@@ -168,7 +183,7 @@ impl StandingNotice<'_> {
         let term = self.term();
         Why {
             caption: self.has_paused_run().then(|| format!("Paused at this {}.", term.text)),
-            offer: Some(resume_button(self.playhead, self.has_paused_run())),
+            offer: self.has_paused_run().then(|| resume_button(self.playhead, self.has_paused_run())),
             notice: Some(html! { <div class="why-notice">{ self.words() }</div> }),
             beside_result: Some(self.ask_button("why-beside primary")),
             ..Why::default()

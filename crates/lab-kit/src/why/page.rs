@@ -66,7 +66,7 @@ pub struct Why {
     /// How far the run had got, while an inquiry moves its playhead. The picture then takes no presses.
     pub held_at: Option<Tick>,
     pub(super) caption: Option<String>,
-    /// A button for the caption's row, while the notice is out of sight.
+    /// A button for the caption's row.
     pub(super) offer: Option<Html>,
     pub(super) notice: Option<Html>,
     /// A button that follows the lab's result, in place of a notice.
@@ -79,10 +79,9 @@ pub struct Why {
 }
 
 impl Why {
-    /// Renders the caption that replaces the run's own, if there is one.
-    pub fn caption(&self) -> Option<Html> {
-        let text = self.caption.as_ref()?;
-        Some(html! { <>{ caption(text) }{ for self.offer.clone() }</> })
+    /// Renders the caption that replaces the run's `own`, or else that one, and the button beside it.
+    pub fn caption_or(&self, own: impl FnOnce() -> Html) -> Html {
+        html! { <>{ self.caption.as_deref().map_or_else(own, caption) }{ for self.offer.clone() }</> }
     }
 
     /// Puts the notice or the inquiry into a page.

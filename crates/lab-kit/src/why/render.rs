@@ -61,7 +61,7 @@ pub fn render_why<C: Explained>(context: &WhyContext<C>) -> Why {
     state.on_mark.replace(mark_handler(run.systems.clone(), reached, playhead, &on_ask));
     Why {
         narrate: Some(Narrate::FULL),
-        switch: Some(pause_switch(playhead)),
+        switch: session.config.start_of_act(playhead.at).is_none().then(|| pause_switch(playhead)),
         on_ask: Some(state.on_mark_proxy.clone()),
         ..why
     }

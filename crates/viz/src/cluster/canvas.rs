@@ -38,6 +38,8 @@ pub struct Canvas {
     pub framing: StepFraming,
     /// The moment that is being explained.
     pub spotlight: Option<Rc<Spotlight>>,
+    /// A lab's own controls, above everything else.
+    pub handles: Html,
 }
 
 /// How a story step presents the picture.
@@ -124,6 +126,7 @@ impl Canvas {
             is_asking: false,
             framing: StepFraming::default(),
             spotlight: None,
+            handles: Html::default(),
         }
     }
 
@@ -183,7 +186,7 @@ impl Canvas {
         html! {
             <svg class={classes!(self.layouts[index].style.class(), is_divided.then_some("divided"))} {role}
                 aria-label={name} viewBox={view_box(self.layouts[index].size)}>
-                { layers }
+                { layers }{ self.handles.clone() }
             </svg>
         }
     }
@@ -229,6 +232,10 @@ impl Canvas {
         if let Some(server) = self.framing.viewpoint() {
             viewpoint::restrict(server, layout, &mut snapshot, &mut speeches);
         }
+        // Which side works is often the question, and a server in the fog cannot know it.
+        if self.is_asking || self.framing.is_fogged {
+            snapshot.sides.clear();
+        }
         SystemFrame { layout, snapshot, speeches }
     }
 
@@ -257,7 +264,7 @@ impl Canvas {
             Some(server) => viewpoint::messages(server, panel, layout, at),
             None => draw::messages(panel, layout, at),
         };
-        let rings = draw::rings(panel, layout, at);
+        let rings = draw::rings(panel, layout, &speeches, at);
         let drawing_with = |own_parts| drawing(layout, snapshot, rings, own_parts, messages, speeches);
         let spotlight = self.spotlight_on(index);
         let is_spotlight_elsewhere = spotlight.is_none() && self.spotlight.is_some();

@@ -122,7 +122,7 @@ fn add_rifts(layout: &mut ClusterLayout, cast: &Cast) {
 
         let x = before.right().midpoint(after.left());
         let ends = [(x, before.top() - RIFT_REACH), (x, before.bottom() + RIFT_REACH)];
-        layout.rifts.push(Rift { ends, sides, label: Some((x, ends[0].1 - 12.0)) });
+        layout.rifts.push(Rift { ends, sides, label: Some((x, ends[0].1 - 12.0)), foot: None });
     }
 }
 

@@ -64,7 +64,7 @@ pub fn hit_targets(
 
     let servers = || (0..).zip(&layout.servers);
     all.extend(servers().map(|(server, rect)| server_target(server, *rect, snapshot.is_down(server), layout)));
-    let with_menu = servers().filter(|(_, rect)| layout.style != PictureStyle::Row || rect.size.0 >= MENU_WIDTH_MIN);
+    let with_menu = servers().filter(|(_, rect)| !layout.style.is_row() || rect.size.0 >= MENU_WIDTH_MIN);
     all.extend(with_menu.map(|(server, rect)| menu_target(server, *rect, layout)));
 
     if has_client_menus {
@@ -92,7 +92,7 @@ fn link_target(index: usize, link: &LinkCurve, is_broken: bool, layout: &Cluster
 
 /// Returns the three dots at the top right corner of a server's box.
 fn menu_target(server: u8, rect: Rect, layout: &ClusterLayout) -> HitTarget {
-    let inset = if layout.style == PictureStyle::Row {
+    let inset = if layout.style.is_row() {
         (if layout.is_narrow { 8.5 } else { 13.0 }, 10.0)
     } else if layout.is_in_pixels() {
         (if layout.style == PictureStyle::Column { 19.0 } else { 11.0 }, 5.5)
@@ -156,9 +156,7 @@ pub fn buttons(
 /// Returns where the arrow keys find a target. In a row, a menu is above its server, so that Right leads to the next server.
 fn arrow_position(hit: &HitTarget, layout: &ClusterLayout) -> Point {
     match hit.id {
-        TargetId::Menu(server) if layout.style == PictureStyle::Row => {
-            (layout.servers[usize::from(server)].centre.0, hit.at.1)
-        }
+        TargetId::Menu(server) if layout.style.is_row() => (layout.servers[usize::from(server)].centre.0, hit.at.1),
         _ => hit.at,
     }
 }

@@ -8,31 +8,41 @@ use faultline_model::units::ids::{Endpoint, MessageId};
 use faultline_model::units::tick::Tick;
 
 use super::notation::Notation;
-use super::view_model::{MessageHop, Participant};
-use crate::narrated::Narrated;
+use super::view_model::{MessageGlyph, MessageHop, Participant};
+use crate::narrated::{Narrated, Narrator};
 use crate::narration::labels::{COPY, glyph_of_label};
 
 /// Converts every message of a run, in the order of their ids.
 pub fn message_hops(recording: &dyn Recording, notation: Notation) -> impl Iterator<Item = MessageHop> {
     let narrator = Narrated::of(recording).map(|narrated| &narrated.trace);
 
-    (0..).map(MessageId).zip(recording.messages()).map(move |(id, record)| {
-        let (glyph, is_duplicate) = if let Some(narrator) = narrator {
-            (narrator.glyph(id, notation), narrator.is_duplicate(id))
-        } else {
-            let label = recording.label(id);
-            (glyph_of_label(label.trim_end_matches(COPY), record.to, notation), label.ends_with(COPY))
-        };
-
-        let released = record.ended.unwrap_or(TIME_MAX);
-        MessageHop {
-            held_until: (record.was_held && released > record.due).then_some(released),
-            lost: lost_at(record, recording.steps()),
-            is_routine: recording.is_routine(id),
-            is_duplicate,
-            ..MessageHop::new(to_participant(record.from), to_participant(record.to), [record.sent, record.due], glyph)
+    (0..recording.messages().len() as u32).map(MessageId).map(move |id| {
+        if let Some(narrator) = narrator {
+            return hop(recording, id, narrator.glyph(id, notation), narrator.is_duplicate(id));
         }
+        let label = recording.label(id);
+        let glyph = glyph_of_label(label.trim_end_matches(COPY), recording.message_record(id).to, notation);
+        hop(recording, id, glyph, label.ends_with(COPY))
     })
+}
+
+/// Like [`message_hops`], for a trace whose type is known. A [`Narrated`] one would bring all its protocol's sentences
+/// into a lab's first chunk.
+pub fn trace_hops(trace: &impl Narrator, notation: Notation) -> impl Iterator<Item = MessageHop> {
+    let ids = (0..trace.messages().len() as u32).map(MessageId);
+    ids.map(move |id| hop(trace, id, trace.glyph(id, notation), trace.is_duplicate(id)))
+}
+
+fn hop(recording: &dyn Recording, id: MessageId, glyph: MessageGlyph, is_duplicate: bool) -> MessageHop {
+    let record = recording.message_record(id);
+    let released = record.ended.unwrap_or(TIME_MAX);
+    MessageHop {
+        held_until: (record.was_held && released > record.due).then_some(released),
+        lost: lost_at(record, recording.steps()),
+        is_routine: recording.is_routine(id),
+        is_duplicate,
+        ..MessageHop::new(to_participant(record.from), to_participant(record.to), [record.sent, record.due], glyph)
+    }
 }
 
 /// Converts a simulator endpoint, for views that draw no coordinators.

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::draw::text_width;
 use super::layout::{ClusterLayout, PictureStyle};
+use super::rift::RiftState;
 use super::snapshot::ClusterSnapshot;
 use super::view_model::{Participant, Speech};
 use crate::shapes::{Point, bezier_point, coord, translate};
@@ -78,7 +79,10 @@ pub fn visible_labels(
             && !has_detour(layout, snapshot, *link)
     };
     let partition = (0..layout.links.len()).rfind(is_severing).map(|link| (&PARTITION, Anchor::Link(link)));
-    let rifts = snapshot.rifts.iter().enumerate().filter_map(|(nth, state)| Some((state.term()?, Anchor::Rift(nth))));
+    // A fault line's sides have headings, which leave no room for its name.
+    let has_headings = |state: &RiftState| layout.style == PictureStyle::Sides && *state == RiftState::Open;
+    let rifts = snapshot.rifts.iter().enumerate().filter(|(_, state)| !has_headings(state));
+    let rifts = rifts.filter_map(|(nth, state)| Some((state.term()?, Anchor::Rift(nth))));
     let mut all = own.to_vec();
     for (term, anchor) in of_clients.chain(crash).chain(partition).chain(rifts) {
         if all.iter().all(|label| label.anchor != anchor) {
@@ -129,7 +133,7 @@ fn placed(labels: &[Label], layout: &ClusterLayout) -> Vec<PlacedLabel> {
         let overlaps = |last: &PlacedLabel| last.at.1 == at.1 && (at.0 - last.at.0).abs() < width;
 
         match placed.last_mut() {
-            Some(last) if layout.style == PictureStyle::Row && last.term == term && overlaps(last) => last.at = at,
+            Some(last) if layout.style.is_row() && last.term == term && overlaps(last) => last.at = at,
             _ => placed.push(PlacedLabel { term, from_x: at.0, at }),
         }
     }

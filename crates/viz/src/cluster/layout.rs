@@ -19,7 +19,7 @@ pub enum PictureStyle {
     Row,
     /// Replicas in a column, with room for quorum badges.
     Column,
-    /// Servers on the two sides of a partition.
+    /// Servers in a row that a fault line divides, with their links above them.
     Sides,
     /// Servers with their roles and logs.
     Logs,
@@ -35,6 +35,11 @@ impl PictureStyle {
             PictureStyle::Sides => "people-picture in-pixels two-sides",
             PictureStyle::Logs => "people-picture in-pixels replica-logs",
         }
+    }
+
+    /// Returns whether the servers stand side by side.
+    pub fn is_row(self) -> bool {
+        matches!(self, PictureStyle::Row | PictureStyle::Sides)
     }
 }
 

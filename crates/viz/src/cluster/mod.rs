@@ -35,6 +35,7 @@ pub mod rift;
 pub mod routing;
 mod row;
 pub mod seats;
+pub mod sides;
 pub mod snapshot;
 pub mod spotlight;
 pub mod view_model;

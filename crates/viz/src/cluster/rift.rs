@@ -25,6 +25,8 @@ pub struct Rift {
     pub sides: [Vec<u8>; 2],
     /// The centre of its label, if there is room for one.
     pub label: Option<Point>,
+    /// Where an upright line goes on below the servers, if it bends there to leave the clients room.
+    pub foot: Option<Point>,
 }
 
 /// Which messages a rift stops.
@@ -101,7 +103,7 @@ impl Rift {
     }
 
     /// Renders the arrows of a partition that stops the messages from `side`.
-    fn arrows(&self, side: usize) -> Html {
+    pub(super) fn arrows(&self, side: usize) -> Html {
         let degrees = 180 * side + if self.is_level() { 90 } else { 0 };
         let place = |share| format!("translate({}) rotate({degrees})", self.point(share, 0.0));
         html! {

@@ -1,11 +1,13 @@
 //! The state of the cluster at one time: each server's data and faults, and which links are down.
 
+use faultline_model::analysis::fault_state::FaultState;
 use faultline_model::sim::scenario::Action;
 use faultline_model::units::tick::Tick;
 
-use super::actions::{UserAction, UserActionKind, fault_labels, is_cut, is_link_down};
+use super::actions::{UserAction, UserActionKind, fault_labels, is_cut, is_link_down, steps_until};
 use super::layout::{ClusterLayout, LinkCurve};
 use super::rift::RiftState;
+use super::sides::{PartitionSide, partition_sides};
 use super::view_model::{Panel, Participant, Quorums, ServerView, ValueStyle};
 
 /// The part of the cluster view that changes only on events.
@@ -17,6 +19,8 @@ pub struct ClusterSnapshot {
     /// The sender and the receiver of each drawn link that is cut in that direction only, unless a rift shows it.
     pub one_way_cuts: Vec<(Participant, Participant)>,
     pub rifts: Vec<RiftState>,
+    /// The sides of a partition, in a picture that judges them.
+    pub sides: Vec<PartitionSide>,
     pub quorums: Quorums,
 }
 
@@ -47,8 +51,13 @@ impl ClusterSnapshot {
             is_link_down: links_down,
             one_way_cuts: Vec::new(),
             rifts: layout.rifts.iter().map(|rift| rift.state(actions, at)).collect(),
+            sides: Vec::new(),
             quorums: panel.quorums.at(at).cloned().unwrap_or_default(),
         };
+        if let Some(needed) = panel.servers_needed {
+            let faults = FaultState::after(steps_until(actions, at));
+            snapshot.sides = partition_sides(layout, &snapshot.rifts, &faults, needed);
+        }
 
         for (index, link) in layout.links.iter().enumerate() {
             let (a, b) = link.ends;

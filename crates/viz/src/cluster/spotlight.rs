@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::hops::to_participant;
 use super::labels::{self, Anchor, Label, Term, Tone};
-use super::layout::{Bubble, ClientSlot, ClusterLayout, PictureStyle};
+use super::layout::{Bubble, ClientSlot, ClusterLayout};
 use super::view_model::Participant;
 use crate::shapes::{Rect, curve_path, rounded_rect};
 
@@ -130,7 +130,7 @@ impl Spotlight {
 /// Returns a box around a server and its badges.
 fn server_box(rect: Rect, layout: &ClusterLayout) -> Rect {
     let (width, height) = rect.size;
-    if layout.style == PictureStyle::Row {
+    if layout.style.is_row() {
         return Rect::new(rect.centre, (width + 6.0, height + 2.0 * MARGIN));
     }
     let room = if height < 40.0 { 4.0 } else { MARGIN };

@@ -359,7 +359,8 @@ impl PlaybackClock {
         let passed_ms = if is_waiting { 0.0 } else { (now_ms - previous_frame_ms).clamp(0.0, FRAME_MS_MAX) };
 
         let at = self.at.get();
-        let end = self.segment.get().map_or_else(|| self.end(), |(until, _)| until.min(self.end()));
+        let until = self.segment.get().map(|(until, _)| until).or_else(|| self.timeline().rest_after(at));
+        let end = until.map_or_else(|| self.end(), |until| until.min(self.end()));
         let next =
             if self.is_reduced_motion.get() { self.next_discrete(at, passed_ms) } else { self.next(at, passed_ms) };
         let next = next.min(end);

@@ -27,6 +27,11 @@ pub trait Timeline {
         at + span
     }
 
+    /// Returns the next time after `at` at which playback comes to rest, in a run that is played in acts.
+    fn rest_after(&self, _at: Tick) -> Option<Tick> {
+        None
+    }
+
     /// Returns whether the run goes on for as long as the user watches it.
     fn is_open_ended(&self) -> bool {
         false

@@ -6,7 +6,7 @@ use faultline_platform::content::{Exercise, ViewOption};
 use faultline_viz::cluster::actions::held_link;
 use faultline_viz::cluster::canvas::{OverlayContext, StepFraming};
 use faultline_viz::cluster::layout::ClusterLayout;
-use faultline_viz::shapes::{bezier_point, centred_rect, text};
+use faultline_viz::shapes::{bezier_point, centred_rect, centred_text};
 use yew::prelude::*;
 
 /// S3, and Ben, who asks it.
@@ -34,7 +34,7 @@ pub fn overlay(context: &OverlayContext) -> Html {
             <g>{ for framing.viewpoint().map(|server| fog(server, layout, font_size)) }</g>
             <g>{ for own.map(own_frame) }</g>
             <g>{ for slow_link(context, font_size) }</g>
-            <g>{ for own.and_then(|own| timer(context, own)) }</g>
+            <g>{ for timer(context) }</g>
         </g>
     }
 }
@@ -49,11 +49,11 @@ fn slow_link(&OverlayContext { run, layout, at, .. }: &OverlayContext, font_size
     let (from, to) = held_link(&run.actions, at)?;
     let (link, _) = layout.find_link(from, to)?;
     let (x, y) = bezier_point(link.curve, 0.5);
-    Some(text("start slow-link", (x + 14.0, y - font_size - 8.0), font_size, "slow link"))
+    Some(centred_text("link-note slow-link", (x, y + font_size), font_size, "slow link"))
 }
 
-/// Says under the student's server how long Ben has waited, if the step is timed.
-fn timer(&OverlayContext { run, index, layout, framing, at, .. }: &OverlayContext, own: Rect) -> Option<Html> {
+/// Says beside Ben's bubble how long he has waited, if the step is timed.
+fn timer(&OverlayContext { run, index, layout, framing, at, .. }: &OverlayContext) -> Option<Html> {
     if !framing.is_timed {
         return None;
     }
@@ -63,26 +63,18 @@ fn timer(&OverlayContext { run, index, layout, framing, at, .. }: &OverlayContex
     let read = run.model.panels[index].requests.latest_of(READER, at).filter(|read| Some(read.invoked) > since)?;
     let ms = (read.returned.unwrap_or(at).min(at).0 - read.invoked.0) / Tick::MILLISECOND.0;
 
-    Some(if layout.is_narrow {
-        text("timer", (own.centre.0, own.bottom() + 28.0), 18.0, format!("{ms} ms"))
-    } else {
-        text("timer", (own.centre.0 + 56.0, own.bottom() + 60.0), 20.0, format!("Ben waited {ms} ms"))
-    })
+    let bubble = (*layout.clients.get(usize::from(READER))?)?.bubble;
+    let at = (layout.size.0 / 2.0, bubble.corner.1 + bubble.size.1 / 2.0);
+    Some(centred_text("timer", at, bubble.font_size, format!("Ben waited {ms} ms")))
 }
 
-/// Covers the side of the partition line that `own` cannot see.
+/// Covers the side of the fault line that `own` cannot see.
 fn fog(own: u8, layout: &ClusterLayout, font_size: f64) -> Html {
-    let others: Vec<Rect> =
-        (0..).zip(&layout.servers).filter(|(server, _)| *server != own).map(|(_, it)| *it).collect();
-    let ([top, bottom], Some((line, _))) = (&others[..], layout.partition_knob) else { return Html::default() };
-    let middle = f64::midpoint(top.centre.1, bottom.centre.1);
-    let size = (line - 18.0, bottom.bottom() - top.top() + 20.0);
-    let name = layout.name(Participant::Server(own));
-    html! {
-        <>
-            { centred_rect("fog", Rect::new((4.0 + size.0 / 2.0, middle), size), 6.0) }
-            { text("halo", (top.centre.0, middle - 3.0), font_size, format!("{name} cannot")) }
-            { text("halo", (top.centre.0, middle + font_size - 1.0), font_size, "see this side") }
-        </>
-    }
+    let Some((line, _)) = layout.partition_knob else { return Html::default() };
+    let bottom = layout.servers[0].bottom() + 8.0;
+    let area = Rect::new((line / 2.0 - 6.0, bottom / 2.0 + 2.0), (line - 20.0, bottom - 4.0));
+
+    let words = format!("{} cannot see this side", layout.name(Participant::Server(own)));
+    let words_at = (area.centre.0, layout.servers[0].top() - font_size);
+    html! { <>{ centred_rect("fog", area, 6.0) }{ centred_text("halo", words_at, font_size, words) }</> }
 }

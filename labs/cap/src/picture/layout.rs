@@ -1,251 +1,225 @@
-//! The CAP lab's picture: servers on the two sides of a partition, with each client beside its server. Compared systems
-//! are stacked as lanes. A unit is a pixel.
+//! The places of the servers, their links and the fault line. Compared systems are stacked as lanes. A unit is a pixel.
 
+use faultline_model::sim::scenario::Links;
+use faultline_model::units::ids::Endpoint;
 use faultline_viz::cluster::cast::Cast;
 use faultline_viz::cluster::labels::Anchor;
-use faultline_viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, LinkCurve, PictureStyle, elbow, straight};
+use faultline_viz::cluster::layout::{BAND_HEIGHT, ClusterLayout, LinkCurve, PictureStyle};
 use faultline_viz::cluster::rift::Rift;
-use faultline_viz::cluster::seats::{BELOW_HEIGHT, BESIDE_HEIGHT, Edge, cell};
-use faultline_viz::cluster::view_model::Participant::{Client, Server};
-use faultline_viz::shapes::{Point, Rect, curve_path};
+use faultline_viz::cluster::view_model::Participant::Server;
+use faultline_viz::shapes::{Point, Rect, bezier_point};
 
-use crate::settings::first_side_size;
+use super::seating::{self, Seats};
+use crate::settings::{Movable, SERVER_NAMES, Split, first_side_size};
 
-/// The servers are numbered, so that A and C mean only availability and consistency.
-pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3", "S4", "S5", "S6", "S7"];
-/// The width of the C/A/P triangle beside a system, and its height below one.
-pub const TRIANGLE: Point = (200.0, 80.0);
-/// The height of a bar, or of the majority counts, under the servers.
-pub const FOOTER_HEIGHT: f64 = 20.0;
-/// With more servers, each side shares one link to the other.
-pub const MESH_MAX: usize = 3;
-/// The room above the rift for its label.
-const RIFT_LABEL_HEIGHT: f64 = 24.0;
-/// The least height of a row of servers.
-const ROW_HEIGHT_MIN: f64 = 30.0;
-/// The least room between two servers that fits a label.
-const LABEL_HEIGHT: f64 = 17.0;
+/// The share of its control points' height that an arch reaches.
+const ARCH_SHARE: f64 = 0.75;
+/// The least room between two servers, unless they would get narrower than [`SERVER_WIDTH_MIN`].
+const GAP_MIN: f64 = 24.0;
+const SERVER_WIDTH_MIN: f64 = 24.0;
+/// A lane's servers, and the room above and below them.
+const LANE_SERVER: Point = (62.0, 44.0);
+const LANE_SKY: f64 = 19.0;
+const LANE_GROUND: f64 = 13.0;
 
-/// What a system's picture must make room for.
+/// The sizes of a picture of one system.
 #[derive(Clone, Copy)]
-pub struct PictureNeeds {
-    pub n_systems: usize,
-    pub is_narrow: bool,
-    pub has_triangle: bool,
-    /// Whether there is a bar of payouts or waits.
-    pub has_meter: bool,
+pub struct Geometry {
+    pub size: Point,
+    /// The room at both ends of the row together.
+    margins: f64,
+    server: Point,
+    /// The top of the servers.
+    top: f64,
+    pub seats: Seats,
 }
 
-impl PictureNeeds {
-    fn is_compared(self) -> bool {
-        self.n_systems > 1
+const WIDE: Geometry = Geometry {
+    size: (688.0, 284.0),
+    margins: 70.0,
+    server: (76.0, 64.0),
+    top: 66.0,
+    seats: Seats { cable: 14.0, radius: 26.0, bubble: (136.0, 52.0), font_size: 16.0 },
+};
+const NARROW: Geometry = Geometry {
+    size: (390.0, 240.0),
+    margins: 14.0,
+    server: (62.0, 52.0),
+    top: 46.0,
+    seats: Seats { cable: 10.0, radius: 21.0, bubble: (112.0, 50.0), font_size: 15.0 },
+};
+/// The three acts have no labels under their bubbles, and so have more room.
+const WIDE_ACTS: Geometry = Geometry {
+    server: (76.0, 68.0),
+    top: 70.0,
+    seats: Seats { cable: 22.0, bubble: (136.0, 58.0), ..WIDE.seats },
+    ..WIDE
+};
+const NARROW_ACTS: Geometry = Geometry {
+    server: (62.0, 54.0),
+    top: 52.0,
+    seats: Seats { cable: 20.0, bubble: (112.0, 56.0), ..NARROW.seats },
+    ..NARROW
+};
+
+/// What a picture is drawn in.
+#[derive(Clone, Copy)]
+pub struct Frame {
+    n_systems: usize,
+    is_narrow: bool,
+    geometry: Geometry,
+    /// What is being dragged, and where the pointer has taken it.
+    pub held: Option<(Movable, f64)>,
+}
+
+impl Frame {
+    pub fn new(n_systems: usize, is_narrow: bool) -> Frame {
+        Frame { n_systems, is_narrow, geometry: if is_narrow { NARROW } else { WIDE }, held: None }
     }
-
-    /// Returns the width of the picture, and the height that its systems share.
-    fn size(self) -> Point {
-        match (self.is_narrow, self.is_compared()) {
-            (false, false) => (688.0, 296.0),
-            (false, true) => (688.0, 316.0),
-            (true, false) => (390.0, 260.0),
-            (true, true) => (390.0, 296.0),
-        }
-    }
 }
 
-/// The sizes of a cluster. Horizontal ones are distances from the rift.
-struct Geometry {
-    /// The inner side of a server.
-    inner: f64,
-    server_width: f64,
-    seat_width: f64,
-    seat_height_min: f64,
-}
-
-const WIDE: Geometry = Geometry { inner: 30.0, server_width: 96.0, seat_width: 110.0, seat_height_min: BELOW_HEIGHT };
-const WIDE_LANE: Geometry =
-    Geometry { inner: 38.0, server_width: 112.0, seat_width: 178.0, seat_height_min: BESIDE_HEIGHT };
-const NARROW: Geometry = Geometry { inner: 21.0, server_width: 72.0, seat_width: 94.0, seat_height_min: BELOW_HEIGHT };
-
-/// Lays out one system without its triangle.
+/// Lays out a single system.
 pub fn plain_layout(cast: &Cast, is_narrow: bool) -> ClusterLayout {
-    cluster_layout(cast, PictureNeeds { n_systems: 1, is_narrow, has_triangle: false, has_meter: false })
+    cluster_layout(cast, Frame::new(1, is_narrow))
+}
+
+/// Lays out the three acts, in which no single link can be cut.
+pub fn acts_layout(split: Split, nodes: u8, is_narrow: bool, held: Option<(Movable, f64)>) -> ClusterLayout {
+    let groups = vec![(0..split.cut).collect(), (split.cut..nodes).collect()];
+    let cast = Cast { groups, ..Cast::live(nodes, &split.homes) };
+    let geometry = if is_narrow { NARROW_ACTS } else { WIDE_ACTS };
+
+    let mut layout = cluster_layout(&cast, Frame { geometry, held, ..Frame::new(1, is_narrow) });
+    layout.links.iter_mut().for_each(|link| link.can_partition = false);
+    for (anchor, spot) in &mut layout.label_spots {
+        *spot = spot.filter(|_| !matches!(anchor, Anchor::Client(_)));
+    }
+    layout
 }
 
 /// Lays out one of the systems.
-pub fn cluster_layout(cast: &Cast, needs: PictureNeeds) -> ClusterLayout {
-    let sides = sides(cast);
-    let visitors = sides.each_ref().map(|side| visitors(cast, side));
-    let n_rows = sides[0].len().max(sides[1].len());
-    let n_seats = visitors[0].len().max(visitors[1].len());
-    let area = ClusterArea::new(needs, cast.n_servers, n_rows, n_seats);
-
+pub fn cluster_layout(cast: &Cast, frame: Frame) -> ClusterLayout {
+    let (row, cuts) = row_and_cuts(cast);
     let mut layout = ClusterLayout {
         style: PictureStyle::Sides,
-        size: (area.width, area.top + area.height + area.footer),
-        is_narrow: needs.is_narrow,
-        is_lane: area.is_lane,
+        is_narrow: frame.is_narrow,
+        is_lane: frame.n_systems > 1,
+        has_rings: frame.n_systems == 1,
         server_names: SERVER_NAMES,
         ..ClusterLayout::default()
     };
-    layout.rifts.push(area.rift(sides, needs.is_compared()));
-    place_servers(&mut layout, area.geometry, cast.n_servers, needs.is_compared());
-    seat_clients(&mut layout, &area, cast, &visitors);
-    link_servers(&mut layout);
 
+    if layout.is_lane {
+        place_lane(&mut layout, cast, &row, cuts[0], frame);
+        add_rifts(&mut layout, &row, cuts[0], None);
+        seating::seat_at_ends(&mut layout, cast, &row[..cuts[0]]);
+    } else {
+        let Geometry { size, margins, server, top, seats } = frame.geometry;
+        layout.size = (size.0.max(seating::least_width(cast)), size.1);
+        let width = layout.size.0 - margins - 12.0 * (row.len() as f64 - 3.0).max(0.0);
+        place_servers(&mut layout, &row, width, server, top);
+        add_rifts(&mut layout, &row, cuts[0], frame.held);
+        seating::seat_below(&mut layout, cast, &cuts, seats, frame.held);
+    }
+
+    link_servers(&mut layout, &row, cuts[0]);
     // One cut link is not yet a partition.
     layout.omit_link_labels();
     layout
 }
 
-/// The part of a system's picture that is left for its servers and clients.
-struct ClusterArea {
-    geometry: &'static Geometry,
-    /// Whether the system is drawn without a full triangle.
-    is_lane: bool,
-    /// The width of the whole picture.
-    width: f64,
-    /// The position of the rift.
-    middle: f64,
-    /// The height of the title band above, or 0 without one.
-    top: f64,
-    height: f64,
-    /// The height of what follows: the bar, the majority counts and a narrow picture's triangle.
-    footer: f64,
-    /// The room above the rift for its label, or 0 without one.
-    rift_label: f64,
-}
-
-impl ClusterArea {
-    /// `n_rows` and `n_seats` are the most servers and the most clients on one side.
-    fn new(needs: PictureNeeds, n_servers: u8, n_rows: usize, n_seats: usize) -> ClusterArea {
-        let is_compared = needs.is_compared();
-        let is_crowded = needs.is_narrow && (n_rows > 2 || n_seats > 1 || needs.has_meter);
-        // A lane has no full triangle. If it has one at all, that is folded into its title band.
-        let is_lane = is_compared || is_crowded || !needs.has_triangle;
-        let geometry = match (needs.is_narrow, is_lane) {
-            (true, _) => &NARROW,
-            (false, true) => &WIDE_LANE,
-            (false, false) => &WIDE,
-        };
-
-        let triangle_beside = if !is_lane && !needs.is_narrow { TRIANGLE.0 } else { 0.0 };
-        let triangle_below = if !is_lane && needs.is_narrow { TRIANGLE.1 } else { 0.0 };
-        let folds_triangle = is_crowded && needs.has_triangle;
-        let has_band = is_compared || folds_triangle;
-        let top = if has_band { BAND_HEIGHT } else { 0.0 };
-        let has_counts = usize::from(n_servers) > MESH_MAX && !is_compared;
-        let footer = FOOTER_HEIGHT * f64::from(u8::from(needs.has_meter) + u8::from(has_counts)) + triangle_below;
-
-        let (width, shared_height) = needs.size();
-        let rift_label = if is_compared { 0.0 } else { RIFT_LABEL_HEIGHT };
-        let min_height = (geometry.seat_height_min * n_seats as f64).max(rift_label + ROW_HEIGHT_MIN * n_rows as f64);
-        let height = (shared_height / needs.n_systems as f64 - top - footer).max(min_height).floor();
-        let middle = (width - triangle_beside) / 2.0;
-        ClusterArea { geometry, is_lane, width, middle, top, height, footer, rift_label }
+/// Returns the servers from left to right, and how many are left of each line of the run's first partition. Without a
+/// partition, the line is where the scissors would cut.
+fn row_and_cuts(cast: &Cast) -> (Vec<u8>, Vec<usize>) {
+    let mut groups = cast.groups.clone();
+    groups.sort_unstable();
+    let row = groups.concat();
+    if groups.len() > 1 {
+        return (row, (1..groups.len()).map(|nth| groups[..nth].concat().len()).collect());
     }
 
-    fn rift(&self, sides: [Vec<u8>; 2], is_compared: bool) -> Rift {
-        let ClusterArea { middle, top, height, rift_label, .. } = *self;
-        let ends = [(middle, top + rift_label + 6.0), (middle, top + height - 6.0)];
-        Rift { ends, sides, label: (!is_compared).then_some((middle, top + 14.0)) }
-    }
-
-    /// Returns the area that the clients of one side share.
-    fn seats(&self, edge: Edge) -> Rect {
-        let ClusterArea { geometry, middle, top, height, .. } = *self;
-        let x = edge.away(middle, middle - geometry.seat_width / 2.0 - 1.0);
-        Rect::new((x, top + height / 2.0), (geometry.seat_width, height))
-    }
-}
-
-/// Seats each client on the side of its current server, and links the two.
-fn seat_clients(layout: &mut ClusterLayout, area: &ClusterArea, cast: &Cast, visitors: &[Vec<u8>; 2]) {
-    for (side, edge) in Edge::BOTH.into_iter().enumerate() {
-        let seats = area.seats(edge);
-        let outer = edge.away(area.middle, area.geometry.inner + area.geometry.server_width);
-
-        for (nth, &client) in visitors[side].iter().enumerate() {
-            let Some(server) = cast.server_of(client) else { continue };
-            if !layout.rifts[0].sides[side].contains(&server) {
-                continue;
-            }
-            let port = layout.seat(client, cell(seats, nth, visitors[side].len()), edge);
-            let end = (outer, layout.servers[usize::from(server)].centre.1);
-            layout.add_link(Client(client), Server(server), elbow(port, edge.away(outer, 8.0), end), false);
-        }
-    }
-}
-
-/// Returns the servers on the left and on the right. Without a partition, the second client's server starts the right side.
-fn sides(cast: &Cast) -> [Vec<u8>; 2] {
-    if let [first, _, ..] = &cast.groups[..] {
-        return [first.clone(), cast.groups[1..].concat()];
-    }
     let second = cast.routes.iter().find(|route| cast.clients.get(1) == Some(&route.client) && route.server > 0);
-    let split = match second {
-        Some(route) if usize::from(cast.n_servers) <= MESH_MAX => route.server,
-        _ => first_side_size(cast.n_servers),
-    };
-    [(0..split).collect(), (split..cast.n_servers).collect()]
+    let cut = second.filter(|_| cast.n_servers <= 3).map_or(first_side_size(cast.n_servers), |route| route.server);
+    (row, vec![cut.into()])
 }
 
-/// Returns the clients that ever ask one of these servers, in the order of the servers.
-fn visitors(cast: &Cast, side: &[u8]) -> Vec<u8> {
-    let mut clients = Vec::new();
-    for route in side.iter().flat_map(|server| cast.routes.iter().filter(|route| route.server == *server)) {
-        if !clients.contains(&route.client) {
-            clients.push(route.client);
-        }
-    }
-    clients
+/// Sizes a lane, and puts its servers between the clients at its ends.
+fn place_lane(layout: &mut ClusterLayout, cast: &Cast, row: &[u8], cut: usize, frame: Frame) {
+    let (width, shared_height) = if frame.is_narrow { (390.0, 296.0) } else { (688.0, 316.0) };
+    let (seat_width, seats_height) = seating::end_size(cast, &row[..cut], frame.is_narrow);
+    let least_height = seats_height.max(LANE_SKY + LANE_SERVER.1 + LANE_GROUND);
+    let height = (shared_height / frame.n_systems as f64 - BAND_HEIGHT).max(least_height).floor();
+    layout.size = (width, BAND_HEIGHT + height);
+
+    let top = BAND_HEIGHT + LANE_SKY + (height - LANE_SKY - LANE_SERVER.1 - LANE_GROUND) * 0.55;
+    place_servers(layout, row, width - 2.0 * seat_width, LANE_SERVER, top.floor());
 }
 
-fn place_servers(layout: &mut ClusterLayout, geometry: &Geometry, n_servers: u8, is_compared: bool) {
-    let Rift { ends: [(middle, top), (_, bottom)], sides, .. } = &layout.rifts[0];
-    let n_rows = sides[0].len().max(sides[1].len()) as f64;
+/// Spaces the servers evenly over a `width` in the middle of the picture.
+fn place_servers(layout: &mut ClusterLayout, row: &[u8], width: f64, size_max: Point, top: f64) {
+    let pitch = width / row.len().max(3) as f64;
+    let size = (size_max.0.min(pitch - GAP_MIN).max(SERVER_WIDTH_MIN).floor(), size_max.1);
 
-    // A label needs the room above the first server.
-    let top = top + if is_compared { 2.0 } else { 12.0 };
-    let gap = ((bottom - top) / n_rows - 34.0).clamp(4.0, 22.0);
-    let height = ((bottom - top + gap) / n_rows - gap).min(if layout.is_narrow { 50.0 } else { 60.0 });
-    let pitch = ((bottom - top - height) / (n_rows - 1.0).max(1.0)).min(height + 80.0);
-    let has_label = !is_compared && pitch - height >= LABEL_HEIGHT;
-
-    let size = (geometry.server_width, height);
-    layout.servers = vec![Rect::new((0.0, 0.0), size); usize::from(n_servers)];
-    for (edge, side) in Edge::BOTH.into_iter().zip(sides) {
-        let x = edge.away(*middle, geometry.inner + size.0 / 2.0);
-        for (nth, &server) in side.iter().enumerate() {
-            let y = top.midpoint(*bottom) + pitch * (nth as f64 - (side.len() - 1) as f64 / 2.0);
-            layout.servers[usize::from(server)].centre = (x, y);
-            layout.label_spots.push((Anchor::Server(server), has_label.then_some((x, y - height / 2.0 - 8.0))));
-        }
+    layout.servers = vec![Rect::new((0.0, 0.0), size); row.len()];
+    for (nth, &server) in row.iter().enumerate() {
+        let x = (layout.size.0 / 2.0 + (nth as f64 - (row.len() - 1) as f64 / 2.0) * pitch).round();
+        layout.servers[usize::from(server)].centre = (x, top + size.1 / 2.0);
+        layout.label_spots.push((Anchor::Server(server), Some((x, top - 13.0))));
     }
 }
 
-fn link_servers(layout: &mut ClusterLayout) {
-    let middle = layout.rifts[0].ends[0].0;
-    let servers = layout.servers.clone();
-    let inner = |rect: Rect| (if rect.centre.0 < middle { rect.right() } else { rect.left() }, rect.centre.1);
+/// Adds a rift to each gap of the row, and the scissors to the one after `cut` servers.
+fn add_rifts(layout: &mut ClusterLayout, row: &[u8], cut: usize, held: Option<(Movable, f64)>) {
+    for gap in 1..row.len() {
+        let [before, after] = [row[gap - 1], row[gap]].map(|server| layout.servers[usize::from(server)]);
+        let mut x = before.right().midpoint(after.left());
 
-    let is_quiet = servers.len() > MESH_MAX;
-    if is_quiet {
-        let hub = (middle, servers.iter().map(|rect| rect.centre.1).sum::<f64>() / servers.len() as f64);
-        layout.stems =
-            servers.iter().map(|rect| curve_path(elbow(inner(*rect), inner(*rect).0.midpoint(middle), hub))).collect();
-    }
+        // A held line leans towards the pointer but stays in its gap, so that it never runs through a server.
+        if let Some((Movable::FaultLine, pointer)) = held.filter(|_| gap == cut) {
+            let play = (after.left() - x - 16.0).max(3.0);
+            x += play * ((pointer - x) / play).tanh();
+        }
 
-    for (one, &from) in (0..).zip(&servers) {
-        for (other, &to) in (0..).zip(&servers).skip(usize::from(one) + 1) {
-            let is_across = (from.centre.0 < middle) != (to.centre.0 < middle);
-            let curve = if is_across {
-                straight(inner(from), inner(to))
-            } else if is_quiet {
-                elbow(inner(from), middle, inner(to))
-            } else {
-                straight(from.edge_towards(to.centre), to.edge_towards(from.centre))
-            };
-            layout.links.push(LinkCurve { is_quiet, ..LinkCurve::new(Server(one), Server(other), curve) });
+        let sides = [row[..gap].to_vec(), row[gap..].to_vec()];
+        let label = (!layout.is_lane).then_some((x, 13.0));
+        let ends = [(x, before.top() - 20.0), (x, before.bottom() + 20.0)];
+        let foot_y = if layout.is_lane { before.centre.1 } else { before.bottom() + 11.0 };
+        layout.rifts.push(Rift { ends, sides, label, foot: Some((x, foot_y)) });
+        if gap == cut {
+            layout.partition_knob = Some((x, before.centre.1));
         }
     }
+
+    let sides = [&row[..cut], &row[cut..]].map(|side| side.iter().copied().map(Endpoint::Replica).collect());
+    layout.partition_links = Some(Links::Between(sides.into()));
+}
+
+/// Links every two servers with an arch. A longer one rises higher and starts further out, so that they nest.
+fn link_servers(layout: &mut ClusterLayout, row: &[u8], cut: usize) {
+    let longest = (row.len() - 1) as f64;
+    let first = layout.servers[0];
+    let headroom = if layout.is_lane { BAND_HEIGHT + 4.0 } else { 14.0 };
+
+    for (left, &from) in row.iter().enumerate() {
+        for (right, &to) in row.iter().enumerate().skip(left + 1) {
+            let span = (right - left) as f64;
+            let inset = first.size.0 * 0.3 * (longest - span) / (longest - 1.0).max(1.0);
+            let start = layout.servers[usize::from(from)].centre.0 + inset;
+            let end = layout.servers[usize::from(to)].centre.0 - inset;
+
+            let y = first.top() - (first.top() - headroom) * (span / longest).powf(0.9) / ARCH_SHARE;
+            let lean = (end - start) * 0.16;
+            let curve = [(start, first.top()), (start + lean, y), (end - lean, y), (end, first.top())];
+
+            // A lost message falls at its link's mark, which is to be in the fault line.
+            let crosses = left < cut && cut <= right;
+            let mark_at = if crosses { crossing(curve, layout.rifts[cut - 1].ends[0].0) } else { 0.5 };
+            layout.links.push(LinkCurve { mark_at, ..LinkCurve::new(Server(from), Server(to), curve) });
+        }
+    }
+}
+
+/// Returns the parameter at which a curve that runs from left to right passes `x`.
+fn crossing(curve: [Point; 4], x: f64) -> f64 {
+    (1..50).map(|step| f64::from(step) / 50.0).find(|t| bezier_point(curve, *t).0 >= x).unwrap_or(0.5)
 }

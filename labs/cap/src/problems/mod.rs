@@ -24,9 +24,9 @@ use faultline_viz::avatar::Expression;
 use yew::prelude::*;
 
 use self::picture::{Between, ClientSide, picture};
-use super::picture::layout::SERVER_NAMES;
 use super::run::SideRun;
 use super::run::verdict::connected_groups;
+use super::settings::SERVER_NAMES;
 use super::settings::{CapConfig, LIVE_NODES, Side};
 
 /// The moment in [`Split::query`] that the problem's picture shows.

@@ -7,7 +7,7 @@ use faultline_viz::avatar::{Expression, SpeakerSide, avatar, speech_bubble};
 use faultline_viz::shapes::text;
 use yew::prelude::*;
 
-use crate::picture::layout::SERVER_NAMES;
+use crate::settings::SERVER_NAMES;
 
 /// A client with its servers.
 pub struct ClientSide {

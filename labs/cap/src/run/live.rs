@@ -71,6 +71,10 @@ impl ClusterLab for CapConfig {
         }
     }
 
+    fn play_prompt(&self) -> Option<&'static str> {
+        Some("Free play: press a server to crash it, or a link to cut it.")
+    }
+
     fn explain_settings(&self) -> String {
         "Each month begins with 100 in the account. Ana withdraws first, and Ben a moment later.".to_owned()
     }

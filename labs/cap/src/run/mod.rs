@@ -1,13 +1,15 @@
 //! Runs a configuration: the same requests, faults and RNG seed under each system.
 
+pub mod acts;
 pub mod bank;
 pub mod challenge;
+pub mod discards;
 pub mod finite;
 mod goals;
 mod live;
 pub mod numbers;
-pub mod prices;
 pub mod register;
+mod responses;
 pub mod verdict;
 mod why;
 
@@ -26,9 +28,11 @@ use faultline_model::sim::protocol::Protocol;
 use faultline_model::sim::scenario::Action;
 use faultline_model::sim::trace::{DeliveryStatus, EventKind};
 use faultline_model::units::tick::Tick;
+use faultline_viz::cluster::sides::ServersNeeded;
 
-use super::picture::layout::SERVER_NAMES;
-use super::settings::{CapConfig, Side};
+use self::discards::Discard;
+use self::verdict::Response;
+use super::settings::{CapConfig, SERVER_NAMES, Side};
 
 /// The runs of the displayed systems, from left to right.
 #[derive(Clone, PartialEq)]
@@ -51,6 +55,38 @@ pub struct AllRuns {
 pub struct SideRun {
     pub side: Side,
     pub stats: ClientStats,
+}
+
+/// What the lab's own views need of a system's run. It is the lab data of a panel.
+#[derive(Default)]
+pub struct SystemData {
+    /// Sorted by the time of the response.
+    pub responses: Vec<Response>,
+    pub discards: Vec<Discard>,
+    /// The latency between servers, if it is worth a label.
+    pub latency: Option<Tick>,
+}
+
+impl SystemData {
+    /// Creates the data of a run without discards. Latencies are labelled from 20 ms.
+    pub fn new(latency: Latency, mut responses: Vec<Response>) -> SystemData {
+        responses.sort_by_cached_key(|response| response.returned);
+        let latency = match latency {
+            Latency::Constant(latency) if latency >= Tick::from_millis(20) => Some(latency),
+            _ => None,
+        };
+        SystemData { responses, discards: Vec::new(), latency }
+    }
+}
+
+impl Side {
+    pub fn servers_needed(self) -> ServersNeeded {
+        match self {
+            Side::Cp | Side::Strong => ServersNeeded::Majority,
+            Side::Ap | Side::Eventual | Side::Weak => ServersNeeded::One,
+            Side::Ca => ServersNeeded::All,
+        }
+    }
 }
 
 /// Which of C, A and P a run exhibited.
@@ -199,6 +235,7 @@ mod tests {
     use faultline_lab_tests::counterexample::{check_shortest_run_cards, violated_properties};
     use faultline_model::protocols::caspaxos::CasPaxos;
     use faultline_model::protocols::leaderless::Leaderless;
+    use faultline_viz::cluster::rift::Rift;
 
     use super::*;
 
@@ -369,7 +406,9 @@ mod tests {
             ("5 partition r0 r2 | r1 r3 r4 r5 r6", 2),
         ] {
             let run = super::finite::finite_run(&config(&format!("nodes=7&do={steps}")), false);
-            assert_eq!(run.layouts[0].rifts[0].sides[0].len(), expected, "{steps}");
+            let layout = &run.layouts[0];
+            let has_knob = |rift: &&Rift| layout.partition_knob.is_some_and(|(x, _)| x == rift.ends[0].0);
+            assert_eq!(layout.rifts.iter().find(has_knob).map(|rift| rift.sides[0].len()), Some(expected), "{steps}");
         }
     }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::cluster::{
     ClientResult, CompletedOp, Expression, MessageGlyph, MessageHop, Notation, OpStatus, Panel, Participant,
-    RunViewModel, Speech, TimeSeries, ValueStyle, client_history, message_hops, participant_name, single_value_server,
+    RunViewModel, Speech, TimeSeries, ValueStyle, client_history, participant_name, single_value_server, trace_hops,
     with_clients,
 };
 use faultline_model::analysis::explain::{Elections, Explainable, RunFacts};
@@ -17,21 +17,21 @@ use faultline_model::sim::world::Setup;
 use faultline_model::units::ids::OpId;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
+use faultline_viz::cluster::labels::{Term, Tone};
+use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
-use faultline_viz::narrated::Narrated;
 use faultline_viz::narration::NarratedProtocol;
 use faultline_viz::wording::{Narrate, Wording};
 
-use super::verdict::{Reply, Response, Responses};
-use crate::picture::layout::SERVER_NAMES;
-use crate::picture::triangle::UNAVAILABLE;
-use crate::settings::{CapConfig, LIVE_NODES, Side};
+use super::SystemData;
+use super::verdict::{Reply, Response};
+use crate::settings::{CLIENT_DELAY, CapConfig, LIVE_NODES, SERVER_NAMES, Side};
 use crate::strings;
 
 /// The servers that Ana and Ben use.
 pub const COORDINATORS: [u8; 2] = [0, 2];
-/// One-way latency between a client and its server.
-const CLIENT_DELAY: Tick = Tick::from_millis(3);
+/// The label of a client whose request was refused.
+pub const UNAVAILABLE: Term = Term { text: "unavailable", id: "cp", tone: Tone::Anomaly };
 
 /// One system's run.
 struct SystemRun {
@@ -136,12 +136,12 @@ fn run_system<P: Explainable + NarratedProtocol>(
     let history = client_history(&facts, index, n_clients, |client| client, &refusal);
     let ops: Vec<_> = history.ops.into_iter().zip(history.results).collect();
 
-    let trace: Rc<dyn Recording> = Rc::new(Narrated::new(trace));
     let panel = Panel {
         title: strings::heading(side),
-        lab_data: Responses::lab_data(side, &COORDINATORS, ops.iter().map(response).collect(), config.measures()),
+        lab_data: LabData::new(SystemData::new(config.latency, ops.iter().map(response).collect())),
+        servers_needed: Some(side.servers_needed()),
         server_names: SERVER_NAMES,
-        hops: message_hops(&*trace, Notation::counting_from(0)).filter(|hop| is_shown(hop, side)).collect(),
+        hops: trace_hops(&*trace, Notation::counting_from(0)).filter(|hop| is_shown(hop, side)).collect(),
         servers,
         newest: history.newest,
         requests: history.requests,
@@ -169,23 +169,23 @@ pub fn round_length(config: &CapConfig) -> Tick {
 }
 
 /// Returns whether a message is drawn.
-fn is_shown(hop: &MessageHop, side: Side) -> bool {
+pub fn is_shown(hop: &MessageHop, side: Side) -> bool {
     // An AP server answers from its own copy, so the only messages between its servers that matter carry a write.
     let is_between_servers = matches!((hop.from, hop.to), (Participant::Server(_), Participant::Server(_)));
     let carries_value = matches!(hop.glyph, MessageGlyph::Value(_));
-    !is_between_servers || side == Side::Cp || carries_value
+    !is_between_servers || side != Side::Ap || carries_value
 }
 
 fn response((op, result): &(CompletedOp, ClientResult)) -> Response {
     let reply = match op.status {
         OpStatus::Ok => Reply::Correct,
-        OpStatus::Anomaly => Reply::Stale,
+        OpStatus::Anomaly => Reply::Inconsistent,
         OpStatus::Failed if result.has_refusal => Reply::Refused,
         OpStatus::Failed => Reply::TimedOut,
     };
     let client = op.client;
-    let &ClientResult { is_read, invoked, returned, .. } = result;
-    Response { client, server: COORDINATORS[usize::from(client)], is_read, invoked, returned, reply }
+    let &ClientResult { invoked, returned, .. } = result;
+    Response { client, server: COORDINATORS[usize::from(client)], invoked, returned, reply }
 }
 
 /// Returns the workload: a slot for Ana's write, then a slot for Ben's read.

@@ -10,8 +10,7 @@ use faultline_model::units::tick::Tick;
 use faultline_viz::names::Names;
 
 use super::register::round_length;
-use crate::picture::layout::SERVER_NAMES;
-use crate::settings::{CapConfig, NODES_MAX, Show, Side};
+use crate::settings::{CapConfig, NODES_MAX, SERVER_NAMES, Show, Side};
 
 const MAJORITIES: &str = "Under CP, every request goes through a majority, and any two majorities share a server.";
 const OWN_COPY: &str = "Under AP, a running server answers every request that reaches it, from its own copy.";
@@ -30,6 +29,10 @@ impl Explained for CapConfig {
     fn horizon(&self) -> Tick {
         let round = round_length(self);
         (round + round).max(Tick::from_millis(100))
+    }
+
+    fn start_of_act(&self, at: Tick) -> Option<Tick> {
+        self.acts().map(|(_, schedule)| schedule.start(schedule.act_at(at)))
     }
 
     fn remedies(&self, case: &Case) -> Vec<Remedy> {
@@ -89,7 +92,8 @@ impl CapConfig {
             &self.scenario.steps,
         ));
         remedies.extend(timeouts::better_network(self.latency));
-        if !self.is_live() {
+        // Another number of servers would also move the fault line and the people.
+        if !self.is_live() && self.split.is_none() {
             let larger = timeouts::more_servers(self.nodes, NODES_MAX, |size| ("nodes", size));
             remedies.extend(larger.into_iter().map(Remedy::last_resort));
         }

@@ -1,7 +1,10 @@
 //! The CAP lab's settings and their URL parameters.
 
+mod acts;
+
 use std::ops::Range;
 
+use faultline_lab_kit::page_state::FAULTS_KEY;
 use faultline_lab_kit::scenario::live_params;
 use faultline_lab_kit::scenario::standing_faults::with_standing_faults;
 use faultline_lab_kit::scenario::{self, Scenario, SimConfig, before_healing};
@@ -21,9 +24,14 @@ use faultline_model::units::ids::Endpoint;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::{Choices, format_sync, n_clients, parse_count, parse_latency, parse_sync};
 
+pub use self::acts::{Act, Movable, Schedule, Split};
 use super::strings;
 use crate::run::register;
 
+/// The servers are numbered, so that A and C mean only availability and consistency.
+pub const SERVER_NAMES: &[&str] = &["S1", "S2", "S3", "S4", "S5", "S6", "S7"];
+/// The one-way latency between a client and its server, in a live run and in the three acts.
+pub const CLIENT_DELAY: Tick = Tick::from_millis(3);
 const NODES_MIN: u8 = 2;
 pub const NODES_MAX: u8 = 7;
 /// The numbers of servers that the control offers.
@@ -51,6 +59,14 @@ const MERGES: Choices<Conflicts> =
 /// Selecting a story also replaces the steps.
 const STORY: Lens<CapConfig, Story> =
     Lens { get: |config| config.story, set: |config, story| *config = config.with(config.nodes, story) };
+
+/// The script of the three acts depends on these settings.
+const SHOW: Lens<CapConfig, Show> =
+    Lens { get: |config| config.show, set: |config, show| config.rewrite(|config| config.show = show) };
+const LATENCY: Lens<CapConfig, Latency> =
+    Lens { get: |config| config.latency, set: |config, latency| config.rewrite(|config| config.latency = latency) };
+const TIMEOUT: Lens<CapConfig, Tick> =
+    Lens { get: |config| config.timeout, set: |config, timeout| config.rewrite(|config| config.timeout = timeout) };
 
 /// A system that serves the requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -105,6 +121,8 @@ pub struct CapConfig {
     pub show: Show,
     /// [`NODES_MIN`] to [`NODES_MAX`].
     pub nodes: u8,
+    /// `None` unless the steps are the three acts, or were made from those.
+    pub split: Option<Split>,
     pub latency: Latency,
     pub story: Story,
     pub workload: Workload,
@@ -192,6 +210,7 @@ impl Default for CapConfig {
         CapConfig {
             show: Show::Both,
             nodes,
+            split: None,
             latency: Latency::Constant(Tick::from_millis(5)),
             story,
             workload: Workload::Bank,
@@ -230,7 +249,11 @@ impl CapConfig {
 
     /// Returns the simulator setup, which all systems share.
     pub fn setup(&self) -> Setup {
-        let network = NetworkSetup { latency: self.latency, ..NetworkSetup::default() };
+        let mut network = NetworkSetup { latency: self.latency, ..NetworkSetup::default() };
+        if self.split.is_some() {
+            network.client_delay = CLIENT_DELAY;
+        }
+
         // Twice the timeout, so that a replica's refusal arrives before its client gives up.
         let client_timeout = Tick(2 * self.timeout.0) + Tick::from_millis(10);
         let settle = self.sync.map_or(0, |period| 6 * period.0).max(3 * self.timeout.0);
@@ -263,14 +286,12 @@ impl CapConfig {
         CapConfig { story, scenario, workload: CapConfig::default().workload, ..self.clone() }
     }
 
-    /// Returns the links that "Partition the network" cuts.
+    /// Returns the links that "Partition the network" cuts in a live run.
     pub fn partition(&self) -> Links {
         use Endpoint::{Client, Replica};
-        let split = first_side_size(self.nodes);
-        Links::Between(match (self.scenario.live.until, self.workload) {
-            (Some(_), Workload::Bank) => vec![vec![Replica(0), Client(0)], vec![Replica(1), Replica(2), Client(1)]],
-            (Some(_), Workload::Value) => vec![vec![Replica(0), Replica(1)], vec![Replica(2)]],
-            (None, _) => [0..split, split..self.nodes].map(|side| side.map(Replica).collect()).into(),
+        Links::Between(match self.workload {
+            Workload::Bank => vec![vec![Replica(0), Client(0)], vec![Replica(1), Replica(2), Client(1)]],
+            Workload::Value => vec![vec![Replica(0), Replica(1)], vec![Replica(2)]],
         })
     }
 
@@ -281,10 +302,27 @@ impl CapConfig {
 
     /// Returns the configuration with another cluster size or story. Unedited steps are regenerated.
     pub fn with(&self, nodes: u8, story: Story) -> Self {
+        if let Some(split) = self.split {
+            return self.acts_with(split, nodes, story);
+        }
+
         let is_untouched = self.scenario.steps == parse_steps(&self.story.steps(self.nodes)).0;
         let mut config = CapConfig { nodes, story, ..self.without_playhead() };
         if is_untouched || story != self.story {
             config.scenario.steps = parse_steps(&story.steps(nodes)).0;
+        }
+        config
+    }
+
+    /// Like [`Self::with`], for the three acts. Another size has its default split, and carts are merged.
+    fn acts_with(&self, split: Split, nodes: u8, story: Story) -> Self {
+        let split = if nodes == self.nodes { split } else { Split::new(nodes) };
+        let mut config = self.clone();
+        config.rewrite(|config| *config = CapConfig { nodes, story, split: Some(split), ..config.clone() });
+
+        if story != self.story {
+            config.merge = if story == Story::Cart { Conflicts::Merge } else { Conflicts::LastWriteWins };
+            config.scenario.steps = config.script(split);
         }
         config
     }
@@ -297,9 +335,10 @@ impl SimConfig for CapConfig {
         if self.scenario.live.until.is_some() { self.nodes.max(LIVE_NODES) } else { self.nodes }
     }
 
-    /// Just before the partition heals, which is the interesting part, or the end if it never does.
+    /// The end of the first act. Any other scenario opens just before its partition heals, or else at its end.
     fn default_playhead(&self, end: Tick) -> Tick {
-        before_healing(&self.scenario.steps).unwrap_or(end)
+        let first_rest = self.acts().map(|(_, schedule)| schedule.rest(Act::Connected));
+        first_rest.or_else(|| before_healing(&self.scenario.steps)).unwrap_or(end)
     }
 }
 
@@ -347,17 +386,15 @@ impl Config for CapConfig {
     const LAB: &'static str = super::LAB.id;
     const SETTINGS: &'static [Setting<Self>] = &[
         state_row("live", &LiveValue),
-        row("side", "Systems", &ChoiceSetting { lens: lens!(show), choices: SHOWS, name: show_label }),
+        row("side", "Systems", &ChoiceSetting { lens: SHOW, choices: SHOWS, name: show_label }),
         row("nodes", strings::NODES, &NodesValue),
+        row("cut", "Servers left of the fault line", &Movable::FaultLine),
+        row("ana", "Ana’s server", &Movable::Client(0)),
+        row("ben", "Ben’s server", &Movable::Client(1)),
         row(
             "lat",
             "Latency between servers",
-            &TextSetting {
-                lens: lens!(latency),
-                parse: parse_latency,
-                format: Latency::to_string,
-                control: DURATION_FIELD,
-            },
+            &TextSetting { lens: LATENCY, parse: parse_latency, format: Latency::to_string, control: DURATION_FIELD },
         )
         .hint("5ms, 2ms..8ms, exp 5ms, lnkd-ssd, wan"),
         row("story", strings::STORY, &ChoiceSetting { lens: STORY, choices: STORIES, name: strings::story }),
@@ -366,7 +403,7 @@ impl Config for CapConfig {
             "AP: conflicting writes",
             &ChoiceSetting { lens: lens!(merge), choices: MERGES, name: merge_label },
         ),
-        row("timeout", "Timeout", &DurationSetting { lens: lens!(timeout), min: Tick::MILLISECOND, max: TIMEOUT_MAX })
+        row("timeout", "Timeout", &DurationSetting { lens: TIMEOUT, min: Tick::MILLISECOND, max: TIMEOUT_MAX })
             .hint("After this time, CP gives up, and AP treats a silent server as cut off."),
         row(
             "sync",
@@ -398,8 +435,23 @@ impl Config for CapConfig {
         match key {
             "side" if self.is_live() && self.workload == Workload::Value => Timing::NewRun,
             "each" if self.is_live() => Timing::FromPlayhead,
+            // The act is the one at the playhead.
+            _ if self.split.is_some() && key != "at" => Timing::Resume,
             _ => Timing::FromStart,
         }
+    }
+
+    /// A new fault line, and "CA", have nothing to show but the partition.
+    fn follow_edit(&mut self, key: &str) {
+        let shows_partition = key == "cut" || (key == "side" && self.show == Show::Only(Side::Ca));
+        if let Some((_, schedule)) = self.acts().filter(|_| shows_partition) {
+            self.scenario.at = Some(schedule.rest(Act::Partitioned));
+        }
+    }
+
+    /// Locked steps would no longer fit the settings that they were made from.
+    fn evades_lock(&self, before: &Self, key: &str) -> bool {
+        key == FAULTS_KEY && before.acts().is_some() && self.acts().is_none()
     }
 
     /// The first round has no faults, so that every server has a value.
@@ -473,7 +525,7 @@ mod tests {
                 seed: expected a whole number such as 7, not `-1`; used 1 instead
                 do: step 1, `5 cut r0`: expected an action such as `crash r2`, not `cut`; there are crash, restart, stand, slow, skew, partition, heal, hold, release, drop, duplicate, read, write, add, withdraw, increment
                 at: expected a time such as 10ms or 2s, not `x`; used the opening instead
-                c: this page has no such setting and ignored it; it knows live, side, nodes, lat, story, merge, timeout, sync, seed, do, at, each, set, workload, trace"#]],
+                c: this page has no such setting and ignored it; it knows live, side, nodes, cut, ana, ben, lat, story, merge, timeout, sync, seed, do, at, each, set, workload, trace"#]],
         );
     }
 

@@ -12,6 +12,7 @@ use faultline_model::sim::scenario::parse_steps;
 use faultline_model::units::tick::Tick;
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::table::{Row, head, row, table};
+use faultline_ui::text_field::InputValue;
 use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{button, dynamic_text, hint, panel, paragraph, select, status};
 use yew::prelude::*;
@@ -115,8 +116,7 @@ fn timeout_slider(session: &Session<CapConfig>) -> Html {
 
     let own = session.clone();
     let on_slide = Callback::from(move |(ms, undo_step): (i32, UndoStep)| {
-        let timeout = Tick::from_millis(u64::from(ms.unsigned_abs()));
-        own.change(undo_step, move |config| config.timeout = timeout);
+        own.set("timeout", InputValue { text: format!("{ms}ms"), undo_step });
     });
     slider(field, &session.drag, on_slide)
 }
@@ -142,7 +142,7 @@ pub fn pacelc(props: &CapTabProps) -> Html {
 pub fn levels(props: &CapTabProps) -> Html {
     let runs = props.all_runs();
     let rows = Show::Levels.sides().iter().map(|side| level_row(&runs.side(*side))).collect();
-    let run = change_config(props.session(), |config| config.show = Show::Levels);
+    let run = change_config(props.session(), |config| config.rewrite(|config| config.show = Show::Levels));
     panel(
         "levels",
         strings::LEVELS,
@@ -284,7 +284,7 @@ pub fn settings(props: &CapTabProps) -> Html {
             fields(session, "", &["merge", "lat", "timeout", "sync"]),
             html! { <p class="actions">{ button(AS_SCENARIO, change_config(session, |_| {})) }</p> },
         ],
-        None => vec![fields(session, "", &["story", "side", "nodes", "merge", "lat", "timeout", "sync"])],
+        None => vec![fields(session, "", &["story", "nodes", "merge", "lat", "timeout", "sync"])],
     };
     panel("settings", strings::SETTINGS, parts)
 }

@@ -16,8 +16,8 @@ use faultline_viz::cluster::snapshot::ClusterSnapshot;
 use faultline_viz::cluster::view_model::SecondLine;
 use yew::prelude::*;
 
-use crate::picture::triangle::disc;
 use crate::settings::{CapConfig, Show, Side};
+use crate::view::triangle::{Corner, disc};
 
 /// Each PACELC class with what it does, and systems that are in it.
 const CLASSES: [[&str; 3]; 4] = [
@@ -45,18 +45,18 @@ fn meanings(is_ap: bool) -> Chapter {
     let meanings = [
         meaning(
             'C',
-            if is_ap { "broken" } else { "kept" },
+            if is_ap { Corner::Violated } else { Corner::Promised },
             "*Consistency.* The system behaves like a single copy: no read misses a completed write \
              ([linearizability](term:linearizable)).",
         ),
         meaning(
             'A',
-            if is_ap { "kept" } else { "broken" },
+            if is_ap { Corner::Promised } else { Corner::Violated },
             "*Availability.* Every request to a running server gets an answer. An error does not count.",
         ),
         meaning(
             'P',
-            "lit",
+            Corner::Lit,
             "*Partition tolerance.* The guarantee holds even if the network loses every message between two groups \
              of servers.",
         ),
@@ -81,11 +81,10 @@ fn meanings(is_ap: bool) -> Chapter {
     }
 }
 
-/// Renders a corner of the triangle beside its definition. `state` is the corner's class.
-fn meaning(letter: char, state: &'static str, text: &'static str) -> Html {
-    let name = if state == "broken" { format!("{letter}, given up") } else { letter.to_string() };
-    let corner = html! { <g class="cap-diagram"><g class={state}>{ disc(letter, state, (28.0, 28.0), 21.0) }</g></g> };
-    html! { <li>{ drawing((56.0, 56.0), name, corner) }<p>{ with_emphasis(text) }</p></li> }
+/// Renders a corner of the triangle beside its definition.
+fn meaning(letter: char, state: Corner, text: &'static str) -> Html {
+    let name = if state == Corner::Violated { format!("{letter}, given up") } else { letter.to_string() };
+    html! { <li><span role="img" aria-label={name}>{ disc(letter, state) }</span><p>{ with_emphasis(text) }</p></li> }
 }
 
 fn proof(is_ap: bool) -> Chapter {

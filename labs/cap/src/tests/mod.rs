@@ -1,10 +1,11 @@
 //! The checks that every lab of this kind runs, and the tests of this lab as a whole.
 
+mod acts;
 mod exercises;
 mod laws;
 mod page;
 mod reports;
-mod sliders;
+mod verdicts;
 mod why;
 
 use faultline_lab_tests::why::check_marks;

@@ -17,12 +17,23 @@ fn cap_says_who_is_cut_off_and_which_guarantee_is_lost() {
     assert_eq!(
         open("ap").description(),
         "AP system: always answers. S1 and S2 hold 2. S3 holds the old 1. \
-         The network is partitioned: S1 and S2 cannot reach S3. Ana uses S1. Ana saved 2. Ben uses S3. \
-         Ben got 1 instead of 2: stale read. Consistency is lost, and availability is kept."
+         The network is partitioned: S1 and S2 cannot reach S3. The side of S1 and S2 is marked “Still answers”. \
+         The side of S3 is marked “Still answers”. Ana uses S1. Ana saved 2 after 2 ms. Ben uses S3. \
+         Ben got 1 instead of 2: stale read."
     );
-    assert_has(&open("cp").description(), &["Ben was refused", "and availability is lost."]);
-    let both = ["CP system: consistency is", "AP system: consistency is lost, and availability is kept."];
-    assert_has(&open("both").spoken_text("result-text"), &both);
+    assert_has(&open("cp").description(), &["Ben was refused", "S3 is marked “No majority”"]);
+
+    let violated = |side| open(side).texts_of_each("violated");
+    assert_eq!([violated("cp"), violated("ap"), violated("both")], [vec!["A"], vec!["C"], vec!["C", "A"]]);
+}
+
+#[test]
+fn an_open_question_hides_the_sides_and_the_triangles_verdict() {
+    for query in ["step=2", "step=4", "challenge=even-split", "challenge=minority-refuses"] {
+        let page = page::<CapConfig>(query);
+        let gives_away = ["side-heading", "stopped-side", "side-band", "violated", "chosen", "scoreboard"];
+        assert!(gives_away.iter().all(|class| !page.has_class(class)), "{query}");
+    }
 }
 
 #[test]
@@ -53,19 +64,14 @@ fn an_outdated_balance_or_cart_is_marked_like_any_old_value() {
 #[test]
 fn the_picture_shows_what_decided_the_outcome() {
     check_drawn::<CapConfig>("live=48ms&side=ap&workload=value&lat=3ms&timeout=14ms&do=0 partition r0 r1 | r2", "S3 0");
-    check_drawn::<CapConfig>(
-        "lat=50ms&timeout=500ms&do=0 write c0 r0 x=1;300 read c1 r1 x&at=502ms",
-        "Ben waited 202 ms",
-    );
-    check_drawn::<CapConfig>("story=cart&at=492ms", "Ana’s write is gone");
+    check_drawn::<CapConfig>("lat=50ms&timeout=500ms&do=0 write c0 r0 x=1;300 read c1 r1 x&at=502ms", "after 202");
+    check_drawn::<CapConfig>("story=cart&at=492ms", "no bread");
     check_drawn::<CapConfig>("story=cart&at=492ms", "lost write");
-    check_drawn::<CapConfig>("story=cart&merge=merge&at=492ms", "C by luck");
     check_drawn::<CapConfig>("story=bank&at=140ms", "stale balance");
     check_drawn::<CapConfig>(
         "live=45ms&side=ap&story=bank&lat=3ms&timeout=14ms&do=0 partition r0 | r1 r2",
         "Ben Withdrew 80",
     );
-    check_drawn::<CapConfig>("story=bank&at=140ms", "160 of 100 paid out");
     check_drawn::<CapConfig>("side=cp&do=0 write c0 r0 x=1;30 partition r0 > r1 r2&at=31ms", "one-way partition");
 }
 
@@ -74,7 +80,7 @@ fn the_overdraft_is_the_withdrawal_from_a_stale_balance() {
     let query = "story=bank&side=ap&lat=2ms&timeout=20ms&at=58ms&do=0 write c0 r0 balance=100;\
                  20 partition r0 c0 | r1 r2 c1;25 withdraw c0 r0 balance=80;25 withdraw c1 r1 balance=80;60 heal";
     assert_has(&page::<CapConfig>(query).description(), &["Ana withdrew 80: stale balance"]);
-    check_drawn::<CapConfig>(query, "Ben 80 Ana 80");
+    check_drawn::<CapConfig>(query, "Ben Withdrew 80");
 }
 
 #[test]

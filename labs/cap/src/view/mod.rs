@@ -1,6 +1,11 @@
 //! The CAP lab's page: the systems with a shared playhead, and the tabs.
 
+mod board;
 mod controls;
+mod director;
+mod handles;
+mod scoreboard;
+pub mod triangle;
 
 use faultline_lab_kit::clip::RunClip;
 use faultline_lab_kit::cluster::page::{ClusterRest, ClusterSpec, SharedRest};
@@ -10,8 +15,9 @@ use faultline_lab_kit::settings::setting::Config;
 use faultline_lab_kit::why::render_why;
 use faultline_ui::lazy_view;
 
-use self::controls::{controls, priced_controls};
-use super::run::finite::{card_run, finite_run};
+use self::controls::controls;
+use super::picture::{description, marks};
+use super::run::finite::{finite_run, untitled_run};
 use super::settings::CapConfig;
 use super::tabs;
 
@@ -20,19 +26,21 @@ pub static PAGE: ClusterSpec<CapConfig> =
 
 lazy_rest! {
     static REST: ClusterRest<CapConfig> = cap_rest(ClusterRest {
-        controls: priced_controls,
+        controls,
         finite: finite_run,
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
         why: Some(render_why),
+        extend_stage: Some(board::extend_stage),
         shared: SharedRest::NEW,
     });
 }
 
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = cap_static::cap_clip(clip); }
 
-/// Runs a scenario for a card to play. It has no C/A/P diagram, which would answer some questions.
+/// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = CapConfig::from_query(&props.query).0;
-    card_run(&config).clip(super::picture::measures::overlay, super::picture::description::system_without_verdict)
+    let is_narrow = true;
+    untitled_run(&config, is_narrow).clip(marks::overlay, description::system)
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::cluster::{
     ClientResult, ClusterLab, Counter, LiveStrings, Liveness, MessageGlyph, Notation, OpStatus, Panel, Participant,
-    RunViewModel, ServerView, TimeSeries, message_hops,
+    RunViewModel, ServerView, TimeSeries, trace_hops,
 };
 use faultline_model::protocols::membership::{Membership, MembershipViews, State};
 use faultline_model::sim::closed_loop::{Phase, Round, play};
@@ -17,7 +17,6 @@ use faultline_platform::format::milliseconds;
 use faultline_viz::cluster::clients::Summarise;
 use faultline_viz::cluster::draw::LINGER;
 use faultline_viz::cluster::view_model::LabData;
-use faultline_viz::narrated::Narrated;
 
 use super::monitor::{self, MONITOR, Monitor};
 use super::observations::{self, WatchVerdict, downtime_bands, last_transition, name};
@@ -46,10 +45,8 @@ impl ClusterLab for MembershipConfig {
         let (record, trace) = play_phases(phases, until, has_monitor);
 
         let trace = Rc::new(trace);
-        let recording = Rc::new(Narrated::new(trace.clone()));
 
-        let probes =
-            message_hops(&*recording, Notation::default()).filter(|hop| !matches!(hop.glyph, MessageGlyph::Name(_)));
+        let probes = trace_hops(&*trace, Notation::default()).filter(|hop| !matches!(hop.glyph, MessageGlyph::Name(_)));
         let hops = probes.filter(|hop| !has_monitor || hop.to == Participant::Server(MONITOR)).collect();
         let servers = (0..trace.n_replicas).map(|server| server_views(steps, server)).collect();
         let mut panel =
@@ -67,7 +64,7 @@ impl ClusterLab for MembershipConfig {
             marks
         };
 
-        let view_model = RunViewModel::new(vec![panel], marks, vec![recording]);
+        let view_model = RunViewModel::new(vec![panel], marks, vec![trace.clone()]);
         RunViewModel { bands: downtime_bands(steps), ..view_model }
     }
 

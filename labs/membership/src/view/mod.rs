@@ -19,6 +19,7 @@ lazy_rest! {
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
         why: None,
+        extend_stage: None,
         shared: SharedRest::NEW,
     });
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::cluster::{
     ClientHistory, ClusterLab, Counter, LiveStrings, Notation, Panel, READ_WRITE_GUARANTEES, REFUSED, RunViewModel,
-    ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, message_hops, with_clients,
+    ServerView, TimeSeries, ValueCard, ValueStyle, client_history, explain_from_facts, trace_hops, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::protocols::multi_leader::{Conflicts, MultiLeader};
@@ -22,7 +22,6 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
-use faultline_viz::narrated::Narrated;
 
 use super::record::{Recorder, RunRecord};
 use crate::settings::MultiConfig;
@@ -149,8 +148,7 @@ fn view_model(
     servers: Vec<TimeSeries<ServerView>>,
     record: RunRecord,
 ) -> RunViewModel {
-    let trace = Rc::new(Narrated::new(trace));
-    let hops = message_hops(&*trace, Notation::counting_from(0)).collect();
+    let hops = trace_hops(&*trace, Notation::counting_from(0)).collect();
 
     // The chart has the two writers above the reader.
     let row = |client| [0, 2, 1][usize::from(client)];

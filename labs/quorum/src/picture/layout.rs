@@ -235,7 +235,7 @@ impl Column<'_> {
         let ends = Edge::BOTH.map(|edge| (self.x(edge, self.geometry.lane), y));
         let (above, below) = self.cast.groups.split_at(nth);
         let label = Some((self.centre_line(), y));
-        self.layout.rifts.push(Rift { ends, sides: [above.concat(), below.concat()], label });
+        self.layout.rifts.push(Rift { ends, sides: [above.concat(), below.concat()], label, foot: None });
     }
 
     /// Places a server and its label in the row that starts at `top`.

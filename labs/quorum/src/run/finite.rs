@@ -49,9 +49,8 @@ pub fn finite_run(config: &QuorumConfig, is_narrow: bool) -> FiniteRun {
         scene_layout(cast, config, contents, is_narrow)
     });
 
-    let recording = finite.systems[0].experiment.recording.clone();
     let panel = finite.panel_mut(0);
-    panel.hops = hops(&*recording, trace, Notation::of(&trace.operations)).collect();
+    panel.hops = hops(trace, Notation::of(&trace.operations)).collect();
     for (server, views) in (0..).zip(&mut panel.servers) {
         *views = views.map(|view| ServerView { notes: config.server_notes(server), ..view.clone() });
     }

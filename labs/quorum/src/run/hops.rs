@@ -1,16 +1,12 @@
 //! The messages of a leaderless run, with what the lab knows about their requests.
 
-use faultline_lab_kit::cluster::{MessageHop, Notation, message_hops};
+use faultline_lab_kit::cluster::{MessageHop, Notation, trace_hops};
 use faultline_model::protocols::leaderless::{Leaderless, Message};
-use faultline_model::sim::trace::{Payload, Recording, Trace};
+use faultline_model::sim::trace::{Payload, Trace};
 
-/// Returns the messages of a run, in the order of their ids. `recording` is the narrated `trace`.
-pub fn hops<'a>(
-    recording: &'a dyn Recording,
-    trace: &'a Trace<Leaderless>,
-    notation: Notation,
-) -> impl Iterator<Item = MessageHop> + 'a {
-    message_hops(recording, notation).zip(&trace.payloads).map(|(hop, payload)| {
+/// Returns the messages of a run, in the order of their ids.
+pub fn hops(trace: &Trace<Leaderless>, notation: Notation) -> impl Iterator<Item = MessageHop> {
+    trace_hops(trace, notation).zip(&trace.payloads).map(|(hop, payload)| {
         // A value still matters to its replica when its request has ended.
         let Payload::Peer(
             message @ (Message::Stored { task, .. } | Message::Fetch { task, .. } | Message::Fetched { task, .. }),

@@ -17,7 +17,6 @@ use faultline_platform::format::pluralise;
 use faultline_viz::cluster::draw::LINGER;
 use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
-use faultline_viz::narrated::Narrated;
 
 use super::awaited::with_awaited;
 use super::catch_up::CatchUp;
@@ -64,14 +63,13 @@ pub fn simulate(configs: &[(Tick, QuorumConfig)], until: Tick) -> RunViewModel {
     let rounds = QuorumTrace { trace: &trace, coordinator: Coordinator::Client, phases: &quorums, facts: &facts };
     let rounds = rounds.rounds();
 
-    let recording = Rc::new(Narrated::new(trace.clone()));
-    let hops = drawn_hops(&recording, &trace, coordinators, config.initial);
-    view_model(Simulated { recording, facts, rounds, catch_up }, Panel { hops, servers, ..Panel::default() }, configs)
+    let hops = drawn_hops(&trace, coordinators, config.initial);
+    view_model(Simulated { trace, facts, rounds, catch_up }, Panel { hops, servers, ..Panel::default() }, configs)
 }
 
 /// Returns the messages among the servers and the clients' own coordinators, which are drawn as those clients.
-fn drawn_hops(recording: &Narrated, trace: &Trace<Leaderless>, coordinators: Coordinators, initial: i64) -> Hops {
-    let all = hops(recording, trace, Notation::counting_from(initial)).zip(&trace.payloads);
+fn drawn_hops(trace: &Trace<Leaderless>, coordinators: Coordinators, initial: i64) -> Hops {
+    let all = hops(trace, Notation::counting_from(initial)).zip(&trace.payloads);
     let drawn = all.filter_map(|(hop, payload)| match (hop.from, hop.to, payload) {
         // The replicas compare their data all the time, and mostly find nothing to send.
         (.., Payload::Peer(Message::Digest { .. })) => None,
@@ -153,7 +151,7 @@ impl QuorumConfig {
 
 /// A run, and what has been read from its trace.
 struct Simulated {
-    recording: Rc<Narrated>,
+    trace: Rc<Trace<Leaderless>>,
     facts: Rc<RunFacts>,
     rounds: Vec<rounds::Round>,
     catch_up: CatchUp,
@@ -161,7 +159,7 @@ struct Simulated {
 
 /// Builds the view model around a `panel` that has its servers and messages. `configs` lists the settings over time.
 fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) -> RunViewModel {
-    let Simulated { recording, facts, rounds, catch_up } = run;
+    let Simulated { trace, facts, rounds, catch_up } = run;
     let config = &configs[0].1;
     let tells_times = config.has_own_latencies();
 
@@ -206,7 +204,7 @@ fn view_model(run: Simulated, panel: Panel, configs: &[(Tick, QuorumConfig)]) ->
         explain: explain_from_facts(facts, Names::LETTERS, ops, move |completed| {
             explain_success(&rounds, completed, tells_times)
         }),
-        traces: vec![recording],
+        traces: vec![trace],
     }
 }
 

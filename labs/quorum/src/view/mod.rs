@@ -28,6 +28,7 @@ lazy_rest! {
         action_menu: tabs::action_menu,
         tabs: tabs::render_tabs,
         why: Some(render_why),
+        extend_stage: None,
         shared: SharedRest::NEW,
     });
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::cluster::{
     Band, ClientHistory, ClusterLab, Counter, LiveStrings, MessageGlyph, Notation, Panel, READ_WRITE_GUARANTEES,
-    REFUSED, RunViewModel, client_history, explain_from_facts, leader_workload, message_hops, with_clients,
+    REFUSED, RunViewModel, client_history, explain_from_facts, leader_workload, trace_hops, with_clients,
 };
 use faultline_model::analysis::explain::{Elections, RunFacts};
 use faultline_model::analysis::leadership::leadership_intervals_in;
@@ -17,7 +17,6 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::names::Names;
-use faultline_viz::narrated::Narrated;
 
 use super::history::ClusterHistory;
 use super::narration::{self, name};
@@ -154,8 +153,7 @@ fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHi
     let ClientHistory { ops, results, requests, speech, .. } = client_history(&facts, 0, 2, |client| client, &REFUSED);
 
     // A live run shows the heartbeats, which reset the election timers.
-    let recording = Rc::new(Narrated::new(trace.clone()));
-    let hops = message_hops(&*recording, Notation::counting_from(0));
+    let hops = trace_hops(&*trace, Notation::counting_from(0));
     let panel = Panel {
         hops: hops.filter(|hop| !hop.is_routine || hop.glyph == MessageGlyph::Heartbeat).collect(),
         servers: history.server_views(),
@@ -169,13 +167,14 @@ fn view_model(trace: Rc<Trace<Raft>>, facts: Rc<RunFacts>, history: Rc<ClusterHi
         ..Panel::default()
     };
     let bands = leader_bands(&trace);
+    let model = RunViewModel::new(vec![panel], Vec::new(), vec![trace.clone()]);
     RunViewModel {
         results,
         bands,
         explain: explain_from_facts(facts, Names::LETTERS, ops, move |result| {
             narration::success(result, &trace.operations[result.op], &history)
         }),
-        ..RunViewModel::new(vec![panel], Vec::new(), vec![recording])
+        ..model
     }
 }
 

@@ -101,7 +101,7 @@ pub fn StoreLab() -> Html {
         class: "simulated store",
         aria_labels: ["The system", CONTROLS],
         fingerprint: Some(&|| session.config.run_fingerprint()),
-        caption: why.caption().unwrap_or_else(|| page.caption(playable.clone())),
+        caption: why.caption_or(|| page.caption(playable.clone())),
         picture: html! { <>{ description }{ page.picture(playable, picture) }</> },
         strip: Some(score),
         clock: Some(player),

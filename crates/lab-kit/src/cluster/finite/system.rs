@@ -23,8 +23,8 @@ use faultline_viz::names::Names;
 use faultline_viz::narrated::is_timed_out_read;
 use faultline_viz::playback::trace_index::TraceIndex;
 
-use super::experiment::is_client_visible;
-use super::experiment::{self, Experiment};
+use super::experiment::{self, Experiment, is_client_visible};
+use crate::cluster::tabs::conflicts::Conflict;
 
 /// The names of anomalies. If an operation violates several guarantees, the first one listed names it.
 const ANOMALY_TERMS: [(Property, &Term); 6] = [
@@ -54,6 +54,8 @@ pub struct System {
     pub names_session_anomalies: bool,
     /// The writes' timestamps, if the picture shows them. They then decide which value is the newer one.
     pub timestamps: Rc<BTreeMap<OpId, Tick>>,
+    /// The conflicting writes, if the picture is to show neither of a pair as the older one.
+    pub conflicts: Rc<[Conflict]>,
 }
 
 impl System {
@@ -67,6 +69,7 @@ impl System {
             facts: None,
             names_session_anomalies: false,
             timestamps: Rc::default(),
+            conflicts: Rc::default(),
         }
     }
 
@@ -84,9 +87,13 @@ impl System {
         Panel { facts: self.facts.clone(), ..finite_panel(&self.index, &holdings, responses) }
     }
 
-    /// Returns, for each write, the writes that some replica keeps beside it under the same key.
+    /// Returns, for each write, those that conflict with it or that some replica keeps beside it under the same key.
     fn siblings(&self) -> BTreeMap<OpId, BTreeSet<OpId>> {
         let mut siblings: BTreeMap<OpId, BTreeSet<OpId>> = BTreeMap::new();
+        for &Conflict { first, second, .. } in self.conflicts.iter() {
+            siblings.entry(first).or_default().insert(second);
+            siblings.entry(second).or_default().insert(first);
+        }
         for (values, _) in self.experiment.holdings.iter().flat_map(TimeSeries::values) {
             let served = || values.iter().filter(|value| !value.is_hint);
             for value in served() {
@@ -120,7 +127,8 @@ impl System {
                 _ => String::new(),
             };
 
-            let card = ValueCard { text: notation.text(stored.key, &stored.value), style: ValueStyle::Latest, caption };
+            let card =
+                ValueCard { caption, ..ValueCard::new(notation.text(stored.key, &stored.value), ValueStyle::Latest) };
             let written = timestamp.or(write.map(|write| write.invoked)).map(|at| (stored.key, at));
             let concurrent = siblings.get(&stored.write).into_iter().flatten().filter_map(operation);
             Holding { card, written, siblings: concurrent.map(|write| write.invoked).collect() }

@@ -36,6 +36,7 @@ pub use self::leader_button::leader_button;
 use self::playback::{moves_that_keep_progress, use_playback};
 use self::replay_notice::use_replay_notice;
 pub use self::spec::{ClusterRest, ClusterSpec, SharedRest};
+pub use self::stage::StageView;
 pub use self::state::ClusterPageState;
 pub use self::timed_controls::timed_controls;
 use super::ClusterLab;
@@ -70,10 +71,11 @@ pub fn ClusterPage<C: ClusterLab>(&ClusterPageProps { spec }: &ClusterPageProps<
     let on_press = use_stable_callback(page.handler(ClusterPageState::press));
     let session_at_playhead = page.session_at_playhead();
 
-    let stage = shown_run.stage(&page, &session_at_playhead.config, &on_press);
+    let mut stage = shown_run.stage(&page, &session_at_playhead.config, &on_press);
     let mut controls = use_controls(spec, &page, &session_at_playhead);
-    if let (Some(stage), Some(rule)) = (&stage, C::RULE) {
-        controls.result = Some(stage.rule(rule));
+    if let (Some(stage), Some(extend)) = (&mut stage, page.rest.get().and_then(|rest| rest.extend_stage)) {
+        extend(&session_at_playhead, &page.layout, stage);
+        controls.board = stage.board.take();
     }
     let stage_slots =
         stage.map_or_else(|| page.loading_slots(), |stage| stage.slots(&page, &session_at_playhead.config));

@@ -3,7 +3,7 @@
 use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
 use faultline_viz::cluster::view_model::ClusterRun;
-use faultline_viz::playback::{AfterJump, Place, Playhead, Rewind, use_timeline};
+use faultline_viz::playback::{AfterJump, Place, PlaySegment, Playhead, Rewind, use_timeline};
 use yew::prelude::*;
 
 use super::shown_run::{ShownRun, use_shown_run};
@@ -45,6 +45,7 @@ pub fn use_playback<C: ClusterLab>(session: &Session<C>, layout: &LabLayout, res
     let shown_run = use_shown_run(session, layout, rest, played_until.max(live_until).unwrap_or_default());
 
     let timeline = shown_run.timeline(config);
+    let first_rest = timeline.rest_after(Tick::ZERO);
     let at = paused_at.or(live_until).unwrap_or_else(|| config.initial_playhead(timeline.end()));
     let mut playhead = use_timeline(timeline, at, &pause_handler(session, layout));
     if has_moved {
@@ -60,11 +61,24 @@ pub fn use_playback<C: ClusterLab>(session: &Session<C>, layout: &LabLayout, res
     }
 
     let playhead = use_autoplay(session, playhead);
+    let playhead = use_first_act(session, playhead, first_rest);
     previous_playhead.replace(Some(playhead.clone()));
     use_pause_at_goal(session, &playhead);
     use_first_read(session, shown_run.run());
 
     Playback { shown_run, playhead }
+}
+
+/// Plays the first act of a run that has acts, when Play opens it without a place for the playhead.
+#[hook]
+fn use_first_act<C: ClusterLab>(session: &Session<C>, playhead: Playhead, first_rest: Option<Tick>) -> Playhead {
+    // The run may arrive after the cue, with the lab's rest.
+    let has_opened = use_has_moved(session, first_rest.is_some());
+    let is_unplaced = *session.mode() == Mode::Play && session.config.scenario().at.is_none();
+    if !(has_opened && is_unplaced && first_rest.is_some()) {
+        return playhead;
+    }
+    playhead.playing(PlaySegment { from: Some(Tick::ZERO), until: first_rest, lasts_ms: None })
 }
 
 /// Returns the handler that records where the playhead has come to rest.

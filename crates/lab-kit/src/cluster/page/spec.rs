@@ -4,11 +4,12 @@ use faultline_model::units::tick::Tick;
 use yew::Html;
 
 use super::history_strip::{StripProps, history_strip};
-use super::stage::{MenuProps, server_menu};
+use super::stage::{MenuProps, StageView, server_menu};
 use crate::cluster::finite::FiniteRun;
 use crate::cluster::tabs::props::ClusterTabProps;
 use crate::cluster::{ClusterLab, fingerprint};
 use crate::controls::Controls;
+use crate::layout::LabLayout;
 use crate::page_state::session::Session;
 use crate::rest::LazyRest;
 use crate::why::RenderWhy;
@@ -34,6 +35,8 @@ pub struct ClusterRest<C: ClusterLab> {
     pub tabs: fn(&ClusterTabProps<C>) -> Html,
     /// `None` if the lab has no requests to explain.
     pub why: Option<RenderWhy<C>>,
+    /// Adds the lab's own board and handles to the stage.
+    pub extend_stage: Option<fn(&Session<C>, &LabLayout, &mut StageView)>,
     pub shared: SharedRest<C>,
 }
 

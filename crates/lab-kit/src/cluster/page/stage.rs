@@ -24,6 +24,7 @@ use super::history_strip::StripProps;
 use super::state::ClusterPageState;
 use crate::cluster::finite::Caption;
 use crate::cluster::{ClusterLab, DrawPicture};
+use crate::controls::list::ControlItem;
 use crate::frame::{PageSlots, caption_of};
 use crate::why::Why;
 
@@ -49,6 +50,8 @@ pub struct StageView {
     pub earlier: Option<Rc<EarlierRun>>,
     /// The time slider, which a run without an end does not have.
     pub scrubber: Option<Html>,
+    /// See [`Controls::board`](crate::controls::Controls::board).
+    pub board: Option<ControlItem>,
     pub why: Why,
 }
 
@@ -69,6 +72,7 @@ impl StageView {
             history: None,
             earlier: page.earlier_run.clone(),
             scrubber: None,
+            board: None,
             why: page.why.clone(),
         }
     }
@@ -99,7 +103,7 @@ impl StageView {
         PageSlots {
             picture: html! { <>{ description }{ part(StageView::picture) }</> },
             strip: stage.history.map(|render| animated(&stage.playhead, move |at| render(&(charted.clone(), at)))),
-            caption: stage.why.caption().unwrap_or_else(|| part(StageView::caption)),
+            caption: stage.why.caption_or(|| part(StageView::caption)),
             clock: Some(transport(&stage.playhead, progress, on_press)),
             ..PageSlots::default()
         }
@@ -107,12 +111,6 @@ impl StageView {
 
     fn picture(&self, at: Tick) -> Html {
         html! { <div class={classes!("living", (at < self.playhead.rewind().from && self.why.held_at.is_none()).then_some("past"))}>{ (self.draw)(&self.canvas, at) }</div> }
-    }
-
-    /// Renders a rule about the picture, which follows the playhead.
-    pub fn rule(&self, rule: fn(&Canvas, Tick) -> Html) -> Html {
-        let canvas = self.canvas.clone();
-        animated(&self.playhead, move |at| rule(&canvas, at))
     }
 
     /// Renders the caption at `at`, and the button that leads back from a rewound run.

@@ -117,6 +117,7 @@ impl<C: ClusterLab> ClusterPageState<C> {
             is_asking: self.layout.is_asking(),
             framing,
             spotlight: self.why.spotlight.clone(),
+            handles: Html::default(),
         }
     }
 

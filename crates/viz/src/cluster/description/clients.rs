@@ -46,13 +46,16 @@ fn describe_speech(name: &str, speech: &Speech) -> Option<String> {
             sentence += &format!(", with {n_answered} of {n_needed} answers");
         }
         SecondLine::Took(time) => sentence += &format!(" after {}", rounded_ms(time.0 as f64, 0)),
-        SecondLine::None => {}
+        SecondLine::None | SecondLine::Then(_) => {}
         SecondLine::Note(note) => sentence += &format!(" ({note})"),
     }
 
     // The verb has already named a timeout or a refusal.
     if let Some(term) = speech.term.filter(|term| ![TIMEOUT, REFUSAL].contains(term)) {
         sentence += &format!(": {}", term.text.trim_end());
+    }
+    if let SecondLine::Then(next) = &speech.second_line {
+        return Some(format!("{sentence}. {}", describe_speech(name, next)?));
     }
     Some(sentence + ".")
 }
@@ -66,8 +69,12 @@ fn predicate(words: &str, has_values: bool) -> Option<String> {
         "Read" => "is reading",
         "Write" => "is writing",
         "Add" => "is adding",
-        "Withdraw" | "I want" => "is withdrawing",
+        "Withdraw" | "I want" | "Take" => "is withdrawing",
         "Refused" => "was refused",
+        "Read refused" => "had a read refused",
+        "Write refused" => "had a write refused",
+        "Write failed" => "had a write fail",
+        "Debit" => "had a debit of",
         "Declined" => "was declined",
         past_tense => return Some(past_tense.to_ascii_lowercase()),
     };

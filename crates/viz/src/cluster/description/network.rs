@@ -17,6 +17,9 @@ impl SystemState<'_> {
         let faults = FaultState::after(steps_until(actions, self.at));
         let sides = self.sides(&faults);
         let mut sentences = Vec::from_iter(self.partition(&sides));
+        sentences.extend(self.frame.snapshot.sides.iter().map(|side| {
+            format!("The side of {} is marked “{}”.", self.list(side.servers.iter().copied()), side.heading)
+        }));
         for side in sides {
             sentences.extend(members(side).flat_map(|server| self.cuts_of_server(&faults, server, side)).flatten());
         }

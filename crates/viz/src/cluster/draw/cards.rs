@@ -2,11 +2,12 @@
 
 use yew::prelude::*;
 
-use super::{shorten, text_width, value_class};
+use super::{card_class, shorten, text_width};
 use crate::cluster::view_model::ValueCard;
-use crate::shapes::{LEGIBLE_FONT_SIZE, Rect, centred_rect, centred_text, text};
+use crate::shapes::{LEGIBLE_FONT_SIZE, Point, Rect, centred_rect, centred_text, glyph, text};
 
 const GAP: f64 = 3.0;
+const TILE_GAP: f64 = 2.0;
 const PADDING: f64 = 7.0;
 const LINE_HEIGHT: f64 = 12.0;
 const CAPTION_HEIGHT: f64 = 13.0;
@@ -28,7 +29,10 @@ fn widest(lines: &[String], font_size: f64) -> f64 {
 
 /// Returns the width that each of these cards needs, with its gap, in a row of this height.
 pub fn pitch(cards: &[ValueCard], height: f64, side: f64) -> f64 {
-    let width = |card| widest(&lines(card, height), LEGIBLE_FONT_SIZE) + PADDING;
+    let width = |card: &ValueCard| match card.pictograms.len() {
+        0 => widest(&lines(card, height), LEGIBLE_FONT_SIZE) + PADDING,
+        n_items => (side + TILE_GAP) * n_items as f64,
+    };
     cards.iter().map(width).fold(side, f64::max) + GAP
 }
 
@@ -59,6 +63,11 @@ pub fn card_grid(cards: &[ValueCard], area: Rect, side_max: f64) -> Html {
 
 /// Renders a card in the middle of a cell, with its caption if that fits too.
 pub fn fitted_card(card: &ValueCard, cell: Rect, side_max: f64) -> Html {
+    if !card.pictograms.is_empty() {
+        let fitting = (cell.size.0 + TILE_GAP) / card.pictograms.len() as f64 - TILE_GAP;
+        return pictograms(card, cell.centre, side_max.min(cell.size.1).min(fitting));
+    }
+
     let lines = lines(card, cell.size.1);
     let text_height = LINE_HEIGHT * lines.len() as f64 + 4.0;
     let has_caption = !card.caption.is_empty() && cell.size.1 >= text_height + CAPTION_HEIGHT;
@@ -79,10 +88,25 @@ pub fn fitted_card(card: &ValueCard, cell: Rect, side_max: f64) -> Html {
     let caption_at = (rect.centre.0, rect.bottom() + CAPTION_HEIGHT - 1.0);
     html! {
         <g>
-            <g class={value_class(card.style)}>{ centred_rect("", rect, 3.0) }{ for lines.iter().enumerate().map(line) }</g>
+            <g class={card_class(card.style, card.author)}>{ centred_rect("", rect, 3.0) }{ for lines.iter().enumerate().map(line) }</g>
             { for has_caption.then(|| text("soft", caption_at, LEGIBLE_FONT_SIZE, card.caption.clone())) }
         </g>
     }
+}
+
+/// Renders a set as a row of square tiles, each with an item's icon.
+pub fn pictograms(card: &ValueCard, (x, y): Point, side: f64) -> Html {
+    let middle = (card.pictograms.len() - 1) as f64 / 2.0;
+    let tiles = card.pictograms.iter().enumerate().map(|(nth, item)| {
+        let centre = (x + (nth as f64 - middle) * (side + TILE_GAP), y);
+        html! {
+            <g class={card_class(card.style, item.author)}>
+                { centred_rect("", Rect::new(centre, (side, side)), 3.0) }
+                { glyph("pictogram", item.path, centre, side / 23.0) }
+            </g>
+        }
+    });
+    html! { <g>{ for tiles }</g> }
 }
 
 #[cfg(test)]

@@ -5,8 +5,10 @@
 //! clients see.
 
 mod bands;
+mod bubbles;
 mod cards;
 mod clients;
+mod fault_line;
 mod messages;
 mod pixel_servers;
 mod rings;
@@ -56,6 +58,12 @@ pub fn value_class(style: ValueStyle) -> &'static str {
     }
 }
 
+/// Like [`value_class`], for a card in the colour of its author's shirt.
+fn card_class(style: ValueStyle, author: u8) -> &'static str {
+    let is_solid = matches!(style, ValueStyle::Latest | ValueStyle::Committed);
+    if is_solid && !author.is_multiple_of(3) { "value bens" } else { value_class(style) }
+}
+
 /// Truncates text to `n_max` characters, with an ellipsis.
 pub fn shorten(text: &str, n_max: usize) -> String {
     if text.chars().count() > n_max {
@@ -90,11 +98,15 @@ pub fn text_card(at: Point, text: &str, class: &'static str, size_max: Point) ->
 
 /// Renders a value card that is `size` high. A number is square unless it is long.
 pub fn card(at: Point, card: &ValueCard, size: f64) -> Html {
+    if !card.pictograms.is_empty() {
+        return cards::pictograms(card, at, size);
+    }
+
     let width = match card.number() {
         Some(_) => size.max(text_width(&card.text, LEGIBLE_FONT_SIZE) + 6.0),
         None => 3.5 * size,
     };
-    text_card(at, &card.text, value_class(card.style), (width, size))
+    text_card(at, &card.text, card_class(card.style, card.author), (width, size))
 }
 
 /// Estimates the width of a line of text.

@@ -21,7 +21,24 @@ pub fn contents(name: &'static str, server: &ServerView, rect: Rect, layout: &Cl
     match layout.style {
         PictureStyle::Logs => name_above_log(name, server, &cards, rect),
         PictureStyle::Row => name_above_values(name, server, &cards, rect),
-        _ => name_beside_values(name, server, &cards, rect, layout.style == PictureStyle::Column),
+        PictureStyle::Sides => name_above_large_values(name, server, &cards, rect),
+        _ => name_beside_values(name, server, &cards, rect),
+    }
+}
+
+/// Renders a server's name above its values, which fill the rest of the box.
+fn name_above_large_values(name: &'static str, server: &ServerView, cards: &[ValueCard], rect: Rect) -> Html {
+    let Rect { centre: (x, y), size: (width, height) } = rect;
+    let font_size = (height * 0.26).max(LEGIBLE_FONT_SIZE);
+    let card_area = Rect::new((x, y + height * 0.16), (width - 4.0, height * 0.6));
+
+    html! {
+        <>
+            { centred_text("name", (x, y - height * 0.29), font_size, name) }
+            <g class="held">{ card_grid(cards, card_area, height * 0.48) }</g>
+            <g>{ for server.is_down.then(|| crack((rect.left() + 1.0, y), height / 100.0, 0.0)) }</g>
+            { note_pill(server.notes.join(" · "), rect, LEGIBLE_FONT_SIZE) }
+        </>
     }
 }
 
@@ -51,22 +68,16 @@ fn name_above_values(name: &'static str, server: &ServerView, cards: &[ValueCard
     }
 }
 
-/// Renders a server's name with its values to the right. `has_badges` leaves room for quorum badges at both ends.
-fn name_beside_values(
-    name: &'static str,
-    server: &ServerView,
-    cards: &[ValueCard],
-    rect: Rect,
-    has_badges: bool,
-) -> Html {
+/// Renders a server's name with its values to the right. Both ends have room for a quorum badge.
+fn name_beside_values(name: &'static str, server: &ServerView, cards: &[ValueCard], rect: Rect) -> Html {
     let (width, height) = rect.size;
     let y = rect.centre.1;
-    let inset = if has_badges { width * 0.12 } else { width * 0.05 };
+    let inset = width * 0.12;
     let font_size = (height * 0.56).min(width * 0.19).clamp(13.0, 26.0);
     let name_end = rect.left() + inset + text_width(name, font_size) * 1.15;
 
     let note = server.notes.join(" · ");
-    let has_no_room_above = has_badges && height < NOTE_ABOVE_FROM;
+    let has_no_room_above = height < NOTE_ABOVE_FROM;
     let is_note_inside = has_no_room_above && !note.is_empty();
     // A note inside the box, such as "spare", replaces the gap that would stand for a missing value.
     let cards = if is_note_inside && cards[0].is_gap() { &[] } else { cards };

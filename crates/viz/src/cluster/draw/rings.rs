@@ -4,17 +4,20 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::format::fixed;
 use yew::prelude::*;
 
-use crate::cluster::layout::{ClusterLayout, RING_RADIUS};
-use crate::cluster::view_model::Panel;
+use crate::cluster::layout::{ClusterLayout, PictureStyle, RING_RADIUS};
+use crate::cluster::view_model::{Panel, Speech};
 use crate::shapes::{Point, coord, translate};
 
 /// Renders a ring around each client, filled as far as its latest request has waited.
-pub fn rings(panel: &Panel, layout: &ClusterLayout, at: Tick) -> Html {
+pub fn rings(panel: &Panel, layout: &ClusterLayout, speeches: &[Speech], at: Tick) -> Html {
     let slots = (0_u8..).zip(&layout.clients).filter_map(|(client, slot)| Some((client, (*slot)?)));
     let ringed = slots.filter(|(_, slot)| layout.has_ring(slot));
 
     let views = ringed.map(|(client, slot)| {
-        let request = panel.requests.latest_of(client, at);
+        // Under a row, a ring sits on its bubble and goes with it.
+        let is_silent = speeches.get(usize::from(client)).is_none_or(|speech| speech.text.is_empty());
+        let is_cleared = is_silent && layout.style == PictureStyle::Sides;
+        let request = panel.requests.latest_of(client, at).filter(|_| !is_cleared);
         let waited = request.map(|request| request.returned.unwrap_or(at).min(at) - request.invoked);
         let share = waited.unwrap_or_default().0 as f64 / panel.timeout.0.max(1) as f64;
         let is_read = request.is_some_and(|request| request.is_read());

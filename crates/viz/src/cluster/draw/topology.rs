@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::bands::bands;
 use super::crack;
+use super::fault_line::{fault_line, grounds, headings};
 use super::servers::{quorum_tags, server_with_contents};
 use crate::cluster::layout::{ClusterLayout, LinkCurve, PictureStyle};
 use crate::cluster::snapshot::ClusterSnapshot;
@@ -55,18 +56,28 @@ pub fn topology(layout: &Rc<ClusterLayout>, snapshot: &ClusterSnapshot) -> Html 
         html! { <circle {key} class="port" cx={coord(*x)} cy={coord(*y)} r="4.5" /> }
     });
     let n_servers = snapshot.servers.len().min(layout.servers.len());
-    let bands = (layout.style == PictureStyle::Row).then(|| bands(layout, &snapshot.quorums));
+    let bands = match layout.style {
+        PictureStyle::Row => Some(bands(layout, &snapshot.quorums)),
+        PictureStyle::Sides => Some(grounds(layout, &snapshot.sides)),
+        _ => None,
+    };
+    let rifts = layout.rifts.iter().zip(&snapshot.rifts).map(|(rift, state)| match layout.style {
+        PictureStyle::Sides => fault_line(layout, rift, *state),
+        _ => rift.view(*state),
+    });
+    let headings = (layout.style == PictureStyle::Sides).then(|| headings(layout, &snapshot.sides));
 
     html! {
         <g class={classes!(is_dense.then_some("dense"))}>
             { for bands }
             <path class="cable" d={layout.stems.clone()} />
             <g>{ for cables }</g>
-            <g>{ for layout.rifts.iter().zip(&snapshot.rifts).map(|(rift, state)| rift.view(*state)) }</g>
+            <g>{ for rifts }</g>
             <g>{ for layout.arms.iter().map(|rect| arm(*rect, layout)) }</g>
             <g>{ for ports }</g>
             <g>{ for (0..n_servers).map(|index| tagged_server(index, layout, snapshot)) }</g>
             <g>{ one_way_notes(layout, snapshot) }</g>
+            { for headings }
         </g>
     }
 }

@@ -22,6 +22,7 @@ use super::instant::RunKind;
 use super::labels::Label;
 use super::layout::ClusterLayout;
 use super::requests::Requests;
+use super::sides::ServersNeeded;
 use crate::wording::Narrate;
 
 /// A client or server in the cluster view.
@@ -40,11 +41,23 @@ pub struct ValueCard {
     pub style: ValueStyle,
     /// A word below the card, such as a sibling's writer.
     pub caption: String,
+    /// The client in whose colour it is drawn.
+    pub author: u8,
+    /// The items of a set, if they are drawn in place of the text.
+    pub pictograms: Vec<Pictogram>,
+}
+
+/// An item of a set, drawn as an icon.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Pictogram {
+    /// SVG path data, in a square from -9 to 9.
+    pub path: &'static str,
+    pub author: u8,
 }
 
 impl ValueCard {
     pub fn new(text: impl ToString, style: ValueStyle) -> ValueCard {
-        ValueCard { text: text.to_string(), style, caption: String::new() }
+        ValueCard { text: text.to_string(), style, caption: String::new(), author: 0, pictograms: Vec::new() }
     }
 
     /// Creates the outline of a value that a server lacks.
@@ -154,6 +167,8 @@ pub struct Panel {
     pub speech: Vec<TimeSeries<Speech>>,
     /// The servers that made up the latest write quorum and the latest read quorum.
     pub quorums: TimeSeries<Quorums>,
+    /// What a request needs, if the picture says which sides of a partition have that.
+    pub servers_needed: Option<ServersNeeded>,
     /// The lab's own labels. Crashes, partitions and the clients' terms are labelled automatically.
     pub labels: TimeSeries<Vec<Label>>,
     /// Sentences about events that no client sees, such as an election. The caption shows them.

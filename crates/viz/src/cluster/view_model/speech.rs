@@ -47,6 +47,8 @@ pub enum SecondLine {
     Took(Tick),
     /// Any other few words: `no milk`.
     Note(String),
+    /// The client's next request or result, which shares the bubble.
+    Then(Box<Speech>),
 }
 
 impl Speech {

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use faultline_lab_kit::cluster::{
     ClientResult, Expression, MessageHop, Notation, Panel, RunViewModel, ServerView, Speech, SpeechBuilder, TimeSeries,
-    ValueStyle, message_hops, single_value_server,
+    ValueStyle, single_value_server, trace_hops,
 };
 use faultline_model::sim::closed_loop::{Phase, Round, play};
 use faultline_model::sim::history::{Command, Operation, Outcome, Value};
@@ -22,14 +22,13 @@ use faultline_model::sim::world::Setup;
 use faultline_model::units::tick::Tick;
 use faultline_platform::query_values::parse_builtin;
 use faultline_viz::cluster::requests::{RequestKind, RequestSpan};
-use faultline_viz::narrated::Narrated;
+use faultline_viz::cluster::view_model::LabData;
 use faultline_viz::narration::NarratedProtocol;
 
 use self::statement::{Statement, Withdrawal};
-use super::verdict::{Response, Responses};
-use crate::picture::layout::SERVER_NAMES;
-use crate::picture::measures::{Measures, Meter};
-use crate::settings::{CapConfig, Side};
+use super::SystemData;
+use super::verdict::Response;
+use crate::settings::{CLIENT_DELAY, CapConfig, SERVER_NAMES, Side};
 use crate::strings;
 
 /// Simulated duration of a month.
@@ -62,7 +61,7 @@ pub fn simulate(phases: &[(Tick, CapConfig)], until: Tick) -> RunViewModel {
         }
         from = from + MONTH;
     }
-    all.build(config.show.live_sides())
+    all.build(config)
 }
 
 /// One bank's month, with times relative to its start.
@@ -100,7 +99,7 @@ impl CapConfig {
         let setup = Setup {
             n_replicas: 3,
             n_clients: 2,
-            network: NetworkSetup { client_delay: Tick::from_millis(3), ..setup.network },
+            network: NetworkSetup { client_delay: CLIENT_DELAY, ..setup.network },
             steps: parse_steps(steps).0,
             ..setup
         };
@@ -157,8 +156,8 @@ fn simulate_month<P: NarratedProtocol + Clone>(protocol: P, setup: &Setup) -> Mo
         servers[usize::from(snapshot.replica)].push(since_lead_in(snapshot.at), server);
     });
 
-    let trace: Rc<dyn Recording> = Rc::new(Narrated::new(Rc::new(run.trace)));
-    let hops = message_hops(&*trace, Notation::counting_from(0)).filter(|hop| hop.sent >= LEAD_IN);
+    let trace = Rc::new(run.trace);
+    let hops = trace_hops(&*trace, Notation::counting_from(0)).filter(|hop| hop.sent >= LEAD_IN);
     let hops = hops.map(|hop| hop.map_times(since_lead_in)).collect();
     let withdrawals = [0, 1].map(|client| withdrawal_of(trace.operations(), client));
     Month { hops, servers, withdrawals, trace }
@@ -202,11 +201,12 @@ impl MonthsBuilder {
         self.traces.push(month.trace.clone());
     }
 
-    /// Builds the view model of the banks in `shown`.
-    fn build(self, shown: &[Side]) -> RunViewModel {
+    /// Builds the view model of the banks that are displayed.
+    fn build(self, config: &CapConfig) -> RunViewModel {
+        let shown = config.show.live_sides();
         let MonthsBuilder { banks, mut results, traces } = self;
         let shown_banks = banks.into_iter().zip(BANKS).filter(|(_, side)| shown.contains(side));
-        let panels = shown_banks.map(|(bank, side)| bank.build(side)).collect();
+        let panels = shown_banks.map(|(bank, side)| bank.build(side, config)).collect();
 
         results.retain_mut(|(result, _)| {
             let side = BANKS[usize::from(result.row)];
@@ -225,7 +225,6 @@ struct BankBuilder {
     hops: Vec<MessageHop>,
     speech: SpeechBuilder,
     responses: Vec<Response>,
-    meter: TimeSeries<Meter>,
 }
 
 impl BankBuilder {
@@ -234,7 +233,6 @@ impl BankBuilder {
         for client in [0, 1] {
             self.add_withdrawal(statement, client);
         }
-        self.add_payouts(statement);
         self.narrate(statement);
     }
 
@@ -262,25 +260,11 @@ impl BankBuilder {
         let request = RequestSpan { client, kind: RequestKind::Update, key, invoked, returned: Some(returned) };
         self.panel.requests.push(request);
         let reply = replies[nth];
-        self.responses.push(Response { client, server: HOMES[nth], is_read: true, invoked, returned, reply });
+        self.responses.push(Response { client, server: HOMES[nth], invoked, returned, reply });
 
         self.speech.say(client, from, Speech::default());
         self.speech.say(client, invoked, Speech::with_value("I want", each, ValueStyle::Latest, Expression::Calm));
         self.speech.say(client, returned, statement.speech(nth));
-    }
-
-    /// Adds the bar of payouts at the start of the month, and after each payment.
-    fn add_payouts(&mut self, statement: &Statement) {
-        let Statement { from, each, withdrawals, .. } = *statement;
-        let mut payments: Vec<(u8, Withdrawal)> = (0..).zip(withdrawals).filter(|(_, it)| it.is_paid()).collect();
-        payments.sort_by_cached_key(|(_, payment)| payment.at());
-
-        let mut paid = Vec::new();
-        self.meter.push(from, statement.meter(&paid));
-        for (client, payment) in payments {
-            paid.push((client, each));
-            self.meter.push(from + payment.at(), statement.meter(&paid));
-        }
     }
 
     fn narrate(&mut self, statement: &Statement) {
@@ -291,14 +275,15 @@ impl BankBuilder {
         narration.push(from + BEN_WITHDRAWS_AT, format!("Later in month {number}, Ben asks for {each}."));
     }
 
-    fn build(self, side: Side) -> Panel {
-        let measures = Measures { meter: self.meter, latency: None };
+    fn build(self, side: Side, config: &CapConfig) -> Panel {
         Panel {
             title: strings::bank_heading(side),
             server_names: SERVER_NAMES,
             hops: self.hops.into_iter().collect(),
             speech: self.speech.build(2, Tick::ZERO),
-            lab_data: Responses::lab_data(side, &HOMES, self.responses, measures),
+            lab_data: LabData::new(SystemData::new(config.latency, self.responses)),
+            servers_needed: Some(side.servers_needed()),
+            timeout: config.timeout + CLIENT_DELAY + CLIENT_DELAY,
             ..self.panel
         }
     }

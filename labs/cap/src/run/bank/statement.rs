@@ -5,8 +5,7 @@ use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels;
 
 use super::{BALANCE, BANKS, MONTH};
-use crate::picture::measures::Meter;
-use crate::picture::triangle::UNAVAILABLE;
+use crate::run::register::UNAVAILABLE;
 use crate::run::verdict::Reply;
 use crate::settings::Side;
 use crate::strings;
@@ -32,10 +31,6 @@ impl Withdrawal {
         }
     }
 
-    pub fn is_paid(self) -> bool {
-        matches!(self, Withdrawal::Paid(_))
-    }
-
     fn has_failed(self) -> bool {
         matches!(self, Withdrawal::Refused(_) | Withdrawal::TimedOut(_))
     }
@@ -59,7 +54,7 @@ impl Statement {
         let replies = withdrawals.map(|withdrawal| match withdrawal {
             Withdrawal::Paid(_) => {
                 paid += each;
-                if paid > BALANCE { Reply::SpentTwice } else { Reply::Correct }
+                if paid > BALANCE { Reply::Inconsistent } else { Reply::Correct }
             }
             Withdrawal::Declined(..) => Reply::Correct,
             Withdrawal::Refused(_) => Reply::Refused,
@@ -77,7 +72,7 @@ impl Statement {
     pub fn speech(&self, client: usize) -> Speech {
         let withdrew = |expression| Speech::with_value("Withdrew", self.each, ValueStyle::Latest, expression);
         match self.withdrawals[client] {
-            Withdrawal::Paid(_) if self.replies[client] == Reply::SpentTwice => {
+            Withdrawal::Paid(_) if self.replies[client] == Reply::Inconsistent => {
                 Speech { term: Some(&labels::STALE_BALANCE), ..withdrew(Expression::Bad) }
             }
             Withdrawal::Paid(_) => withdrew(Expression::Good),
@@ -89,12 +84,6 @@ impl Statement {
                 Speech { term: Some(&labels::TIMEOUT), ..Speech::from_text("Timed out", Expression::Failed) }
             }
         }
-    }
-
-    /// Returns the month's bar once these clients have been paid these amounts.
-    pub fn meter(&self, paid: &[(u8, i64)]) -> Meter {
-        let meter = Meter::payouts(paid, BALANCE, 2 * self.each);
-        Meter { label: format!("Month {}: {}", self.number(), meter.label), ..meter }
     }
 
     /// Returns the month's mark in the history strip. `bank` is an index into [`BANKS`].
@@ -132,7 +121,7 @@ impl Statement {
         let who = ["Ana", "Ben"][client];
         let each = self.each;
         match self.withdrawals[client] {
-            Withdrawal::Paid(_) if self.replies[client] == Reply::SpentTwice => {
+            Withdrawal::Paid(_) if self.replies[client] == Reply::Inconsistent => {
                 format!("paid {who} {each} from a stale balance")
             }
             Withdrawal::Paid(_) => format!("paid {who} {each}"),

@@ -1,0 +1,142 @@
+//! The scoreboard: what CP and AP each cost in each act, with the fault line and the people where they are now.
+
+use std::rc::Rc;
+
+use faultline_lab_kit::cluster::{Participant, participant_name};
+use faultline_lab_kit::scenario::SimConfig;
+use faultline_lab_kit::sections::last_result::LastResult;
+use faultline_platform::format::rounded_ms;
+use faultline_ui::icon::{self, icon};
+use yew::prelude::*;
+
+use crate::run::acts::score::{Aftermath, Harm, Score};
+use crate::run::discards::effect;
+use crate::settings::{Act, CapConfig, Show, Side};
+use crate::strings;
+
+const SYSTEMS: [Side; 2] = [Side::Cp, Side::Ap];
+
+thread_local! {
+    static SCORES: LastResult<CapConfig, Vec<Score>> = const { LastResult::new() };
+}
+
+/// What the scoreboard shows.
+#[derive(Clone, PartialEq)]
+pub struct Scoreboard {
+    /// The scores of CP and of AP.
+    scores: Rc<Vec<Score>>,
+    /// The acts that have a row.
+    acts: &'static [Act],
+    /// The system and the act in the picture.
+    shown: (Show, Act),
+    /// The systems whose cells can be pressed.
+    pub offered: Vec<Side>,
+}
+
+#[derive(Clone, Copy)]
+enum News {
+    Good,
+    Bad,
+    /// A time, which is neither.
+    Wait,
+}
+
+impl Scoreboard {
+    /// Runs both systems through the acts of `config`. No cell can be pressed.
+    pub fn new(config: &CapConfig, act: Act) -> Scoreboard {
+        let mut key = config.without_playhead();
+        key.rewrite(|key| key.show = Show::Both);
+        let both = |config: &CapConfig| SYSTEMS.into_iter().filter_map(|side| Score::of_system(config, side)).collect();
+
+        let scores = SCORES.with(|cache| cache.get_or_compute(&key, both));
+        Scoreboard { scores, acts: &Act::ALL, shown: (config.show, act), offered: Vec::new() }
+    }
+
+    /// Leaves out the rows of the other acts.
+    pub fn only(self, acts: &'static [Act]) -> Scoreboard {
+        Scoreboard { acts, ..self }
+    }
+
+    /// Renders the table. Each act's name stands between its two cells, so that each column is under its edge of the triangle.
+    pub fn view(&self, on_press: &Callback<(Act, Side)>) -> Html {
+        let row = |act: &Act| {
+            let [cp, ap] = [0, 1].map(|nth| self.cell(*act, SYSTEMS[nth], &self.scores[nth], on_press));
+            let is_now = *act == self.shown.1;
+            let class =
+                classes!(is_now.then_some("current-act"), (is_now && *act == Act::Partitioned).then_some("open-act"));
+            html! { <tr>{ cp }<th scope="row"><span {class}>{ act.name() }</span></th>{ ap }</tr> }
+        };
+        let column = |name: &'static str| html! { <th scope="col"><span class="hidden-name">{ name }</span></th> };
+
+        html! {
+            <table class="scoreboard" aria-label="CP and AP with this cut">
+                <thead><tr>{ for ["CP", "Act", "AP"].map(column) }</tr></thead>
+                <tbody>{ for self.acts.iter().map(row) }</tbody>
+            </table>
+        }
+    }
+
+    fn cell(&self, act: Act, side: Side, score: &Score, on_press: &Callback<(Act, Side)>) -> Html {
+        let is_chosen = self.shown.0 == Show::Only(side);
+        let is_shown = is_chosen && self.shown.1 == act;
+        let class = classes!("score", is_chosen.then_some("chosen"), is_shown.then_some("shown"));
+        let lines = lines(side, act, score).into_iter().map(line);
+
+        if !self.offered.contains(&side) {
+            return html! { <td><div {class}>{ for lines }</div></td> };
+        }
+        html! {
+            <td>
+                <button type="button" {class} aria-pressed={is_shown.to_string()} onclick={on_press.reform(move |_| (act, side))}>
+                    <span class="hidden-name">{ format!("{}, {}: ", strings::side(side), act.name()) }</span>
+                    { for lines }
+                </button>
+            </td>
+        }
+    }
+}
+
+fn line((news, text): (News, String)) -> Html {
+    let (class, path) = match news {
+        News::Good => ("good", icon::TICK),
+        News::Bad => ("bad", icon::CROSS),
+        News::Wait => ("wait", icon::CLOCK),
+    };
+    html! { <span {class}>{ icon(path) }{ text }{ " " }</span> }
+}
+
+/// Words a cell. The partition's always has two lines, and the others mention a harm only if there is one.
+fn lines(side: Side, act: Act, score: &Score) -> Vec<(News, String)> {
+    let harms = harm_lines(score.harm(act));
+    let own = match act {
+        Act::Partitioned => return harms.into(),
+        Act::Connected => score
+            .wait
+            .map(|wait| (News::Wait, format!("{} takes {}", strings::side(side), rounded_ms(wait.0 as f64, 0)))),
+        Act::Healed => Some(aftermath_line(&score.aftermath)),
+    };
+    own.into_iter().chain(harms.into_iter().filter(|(news, _)| matches!(news, News::Bad))).collect()
+}
+
+fn harm_lines(harm: &Harm) -> [(News, String); 2] {
+    let answers = match harm.refused[..] {
+        [] => (News::Good, "Answers both".to_owned()),
+        [client] => (News::Bad, format!("Refuses {}", participant_name(Participant::Client(client)))),
+        _ => (News::Bad, "Refuses both".to_owned()),
+    };
+    let (news, reads) = if harm.has_stale_read { (News::Bad, "Stale read") } else { (News::Good, "No stale read") };
+    [answers, (news, reads.to_owned())]
+}
+
+fn aftermath_line(aftermath: &Aftermath) -> (News, String) {
+    match aftermath {
+        Aftermath::NothingLost => (News::Good, "Loses nothing".to_owned()),
+        Aftermath::Merged => (News::Good, "Merges carts".to_owned()),
+        Aftermath::Siblings => (News::Good, "Keeps both".to_owned()),
+        Aftermath::Overdrawn(paid) => (News::Bad, format!("Pays out {paid}")),
+        Aftermath::Lost(write) => {
+            let name = participant_name(Participant::Client(write.client));
+            (News::Bad, format!("Loses {name}’s {}", effect(&write.command)))
+        }
+    }
+}

@@ -26,7 +26,7 @@
     panels: ".drawer, .drawer-names, .take",
   };
   /** What `hide=beside` hides. The challenges are beside the picture too, but have names of their own. */
-  const SIDEBAR = ".guide-host, .player-steps, .more-controls, .lab-result, .controls > :not(.goal-host), .modes > :not(:last-child)";
+  const SIDEBAR = ".guide-host, .player-steps, .more-controls, .lab-board, .lab-result, .controls > :not(.goal-host), .modes > :not(:last-child)";
   /** The parts of a lab that are in none of its tabs. */
   const OUTSIDE_TABS = ["beside", "timeline", "predictions", "challenges", "take", "act", "deeds-of-lab"];
   /** Those of a challenge to write a program. */

@@ -54,7 +54,7 @@ impl ClusterSnapshot {
             sides: Vec::new(),
             quorums: panel.quorums.at(at).cloned().unwrap_or_default(),
         };
-        if let Some(needed) = panel.servers_needed {
+        if let Some(&needed) = panel.servers_needed.at(at) {
             let faults = FaultState::after(steps_until(actions, at));
             snapshot.sides = partition_sides(layout, &snapshot.rifts, &faults, needed);
         }

@@ -36,8 +36,20 @@ pub fn finite_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
     finite
 }
 
-/// Runs a scenario without the systems' descriptions, which would answer some cards.
-pub fn untitled_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
+/// Runs a scenario for a card. The systems' descriptions would answer some questions, and so would the sides' headings
+/// before the last response.
+pub fn card_run(config: &CapConfig) -> FiniteRun {
+    let is_narrow = true;
+    let mut finite = untitled_run(config, is_narrow);
+
+    let last_response = finite.run.model.results.last().map_or(Tick::ZERO, |result| result.returned);
+    for (index, side) in config.show.sides().iter().enumerate() {
+        finite.panel_mut(index).servers_needed = side.servers_needed_from(last_response);
+    }
+    finite
+}
+
+fn untitled_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
     let run = CapRun::new(config);
     let facts = config.facts();
     let systems = run.sides.iter().zip(&facts).map(|(side, facts)| system(side, facts.clone())).collect();
@@ -48,7 +60,7 @@ pub fn untitled_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
         let panel = finite.panel_mut(index);
         let data = SystemData::new(config.latency, responses(side, &facts[index]));
         panel.lab_data = LabData::new(SystemData { discards: discards(&side.stats), ..data });
-        panel.servers_needed = Some(side.side.servers_needed());
+        panel.servers_needed = side.side.servers_needed_from(Tick::ZERO);
         panel.timeout = longest_wait(config);
 
         add_waits(panel);

@@ -15,6 +15,7 @@ mod why;
 
 use std::ops::Range;
 
+use faultline_lab_kit::cluster::TimeSeries;
 use faultline_lab_kit::cluster::finite::experiment::fingerprint;
 use faultline_lab_kit::cluster::tabs::client_stats::ClientStats;
 use faultline_lab_kit::cluster::tabs::conflicts::CausalProtocol;
@@ -80,12 +81,14 @@ impl SystemData {
 }
 
 impl Side {
-    pub fn servers_needed(self) -> ServersNeeded {
-        match self {
+    /// Has the picture say from a time on which sides of a partition work under this system.
+    pub fn servers_needed_from(self, at: Tick) -> TimeSeries<ServersNeeded> {
+        let needed = match self {
             Side::Cp | Side::Strong => ServersNeeded::Majority,
             Side::Ap | Side::Eventual | Side::Weak => ServersNeeded::One,
             Side::Ca => ServersNeeded::All,
-        }
+        };
+        TimeSeries::from_iter([(at, needed)])
     }
 }
 

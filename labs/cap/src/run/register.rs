@@ -139,7 +139,7 @@ fn run_system<P: Explainable + NarratedProtocol>(
     let panel = Panel {
         title: strings::heading(side),
         lab_data: LabData::new(SystemData::new(config.latency, ops.iter().map(response).collect())),
-        servers_needed: Some(side.servers_needed()),
+        servers_needed: side.servers_needed_from(Tick::ZERO),
         server_names: SERVER_NAMES,
         hops: trace_hops(&*trace, Notation::counting_from(0)).filter(|hop| is_shown(hop, side)).collect(),
         servers,

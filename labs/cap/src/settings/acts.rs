@@ -217,6 +217,10 @@ impl SettingValue<CapConfig> for Movable {
             return Err("a live run has no acts, so remove either this or `live`".to_owned());
         }
 
+        if config.split.is_none() && *self != Movable::FaultLine {
+            return Err("only the three acts have places, so add `cut`, as in `cut=2`".to_owned());
+        }
+
         let mut split = config.split.unwrap_or(Split::new(config.nodes));
         match *self {
             Movable::FaultLine => split.cut = place,

@@ -202,6 +202,12 @@ fn why_stands_beside_the_caption_of_an_act_in_which_something_went_wrong() {
 }
 
 #[test]
+fn a_place_without_a_cut_says_what_is_missing() {
+    let (config, warnings) = CapConfig::from_query("ana=2");
+    assert!(config == CapConfig::default() && warnings[0].message.contains("add `cut`"), "{warnings:?}");
+}
+
+#[test]
 fn a_live_run_says_that_it_has_no_acts() {
     let (config, warnings) = CapConfig::from_query("live=68ms&cut=1");
     assert!(config.split.is_none() && warnings[0].message.contains("a live run has no acts"), "{warnings:?}");

@@ -17,7 +17,7 @@ use faultline_ui::lazy_view;
 
 use self::controls::controls;
 use super::picture::{description, marks};
-use super::run::finite::{finite_run, untitled_run};
+use super::run::finite::{card_run, finite_run};
 use super::settings::CapConfig;
 use super::tabs;
 
@@ -41,6 +41,5 @@ lazy_view! { pub static CLIP: StaticViewProps => RunClip = cap_static::cap_clip(
 /// Runs a scenario for a card to play.
 fn clip(props: &StaticViewProps) -> RunClip {
     let config = CapConfig::from_query(&props.query).0;
-    let is_narrow = true;
-    untitled_run(&config, is_narrow).clip(marks::overlay, description::system)
+    card_run(&config).clip(marks::overlay, description::system)
 }

@@ -167,8 +167,8 @@ pub struct Panel {
     pub speech: Vec<TimeSeries<Speech>>,
     /// The servers that made up the latest write quorum and the latest read quorum.
     pub quorums: TimeSeries<Quorums>,
-    /// What a request needs, if the picture says which sides of a partition have that.
-    pub servers_needed: Option<ServersNeeded>,
+    /// What a request needs, from the time at which the picture says which sides of a partition have that.
+    pub servers_needed: TimeSeries<ServersNeeded>,
     /// The lab's own labels. Crashes, partitions and the clients' terms are labelled automatically.
     pub labels: TimeSeries<Vec<Label>>,
     /// Sentences about events that no client sees, such as an election. The caption shows them.

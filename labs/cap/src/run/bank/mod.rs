@@ -282,7 +282,7 @@ impl BankBuilder {
             hops: self.hops.into_iter().collect(),
             speech: self.speech.build(2, Tick::ZERO),
             lab_data: LabData::new(SystemData::new(config.latency, self.responses)),
-            servers_needed: Some(side.servers_needed()),
+            servers_needed: side.servers_needed_from(Tick::ZERO),
             timeout: config.timeout + CLIENT_DELAY + CLIENT_DELAY,
             ..self.panel
         }

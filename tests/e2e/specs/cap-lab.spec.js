@@ -98,9 +98,12 @@ test("the main button leads through the three acts of CP, and then of AP", async
   await expect(lab.caption).toContainText("lost write");
   await expect(lab.stage.locator(".discard")).toHaveCount(2);
 
-  await lab.why.click();
-  await expect(lab.scoreboard).toBeHidden();
-  await expect(page.locator(".lab-view")).toHaveAttribute("data-mode", "why");
+  await lab.nextAct.click();
+  await expect(lab.system("CP")).toBeChecked();
+  await expect(lab.line).toHaveAttribute("aria-valuetext", "between S3 and S4");
+  await expect(page.locator(".suggestion")).toContainText("Can one cut stop every server?");
+  await lab.undo.click();
+  await expect(lab.caption).toContainText("lost write");
 });
 
 test("a drag shows its outcome at once, is one undo step, and heals past the end of the row", async ({ page }) => {
@@ -157,6 +160,15 @@ test.describe("with motion", () => {
     await expect(lab.button("Run", { exact: true })).toBeVisible();
     await expect(lab.playback.playhead).toHaveValue("209000");
   });
+
+  test("“Why?” returns to the act that it was asked about", async ({ page }) => {
+    const lab = await openCap(page, "side=cp&nodes=4&cut=2&at=209ms");
+    await lab.why.click();
+    await expect(lab.scoreboard).toBeHidden();
+    await lab.button("Keep playing").first().click();
+    await expect(lab.button("Run", { exact: true })).toBeVisible();
+    await expect(lab.playback.playhead).toHaveValue("209000");
+  });
 });
 
 test("free play is one press away, and takes any fault", async ({ page }) => {
@@ -171,7 +183,7 @@ test("free play is one press away, and takes any fault", async ({ page }) => {
   await lab.system("AP").check();
   await stepUntilViolated("Consistency: violated");
 
-  await lab.button("Three acts").click();
+  await lab.button("Guided play").click();
   await expect(lab.button(/^AP, Connected/)).toHaveAttribute("aria-pressed", "true");
 });
 

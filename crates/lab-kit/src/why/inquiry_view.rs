@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_platform::browser;
 use faultline_ui::memo::Identity;
 use faultline_viz::cluster::history_chart::Aside;
+use faultline_viz::playback::AfterJump;
 use yew::prelude::*;
 
 use super::inquiry::{Question, Subject, inquire};
@@ -14,10 +15,9 @@ use super::page::{Why, WhyContext};
 use super::panel::{PanelProps, panel};
 use super::state::WhyState;
 use crate::page_state::Move;
-use crate::settings::setting::Config;
 
 /// Shows an open inquiry, and plays its view once.
-pub fn show_inquiry<C: Config>(
+pub fn show_inquiry<C: Explained>(
     context: &WhyContext<C>,
     state: &Rc<WhyState>,
     open: &OpenInquiry,
@@ -69,7 +69,7 @@ pub fn ask_handler<C: Explained>(
 }
 
 /// Returns the handler of the presses in an open inquiry.
-fn press_handler<C: Config>(
+fn press_handler<C: Explained>(
     WhyContext { session, playhead, .. }: &WhyContext<C>,
     state: &Rc<WhyState>,
     open: &OpenInquiry,
@@ -88,7 +88,9 @@ fn press_handler<C: Config>(
         Press::Undo => session.go(Move::Undo),
         Press::Leave(then) => {
             state.set(None, &playhead);
-            playhead.jump(if matches!(view, InquiryView::Watch(_)) { playhead.now() } else { open.reached }, then);
+            let at = if matches!(view, InquiryView::Watch(_)) { playhead.now() } else { open.reached };
+            // Only the student starts the next act.
+            playhead.jump(at, if session.config.start_of_act(at).is_some() { AfterJump::Pause } else { then });
             browser::focus_after_render(".why-offer .primary, .why-beside, .player .play".to_owned(), browser::focus);
         }
     })

@@ -9,6 +9,7 @@ use faultline_lab_kit::cluster::{Expression, Panel, Speech, TimeSeries};
 use faultline_lab_kit::why::Explained;
 use faultline_model::analysis::explain::RunFacts;
 use faultline_model::units::tick::Tick;
+use faultline_viz::cluster::labels::REFUSAL;
 use faultline_viz::cluster::view_model::{LabData, SecondLine};
 
 use super::acts::PlayedActs;
@@ -64,6 +65,7 @@ fn untitled_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
         panel.timeout = longest_wait(config);
 
         add_waits(panel);
+        redden_refusals(panel);
         colour_values(panel, &side.stats.experiment);
     }
 
@@ -102,4 +104,13 @@ fn add_waits(Panel { speech, requests, .. }: &mut Panel) {
         };
         *said = said.times().map(timed).collect::<TimeSeries<Speech>>();
     }
+}
+
+/// Draws a refusal as something that went wrong, because it violates availability.
+fn redden_refusals(panel: &mut Panel) {
+    let redden = |speech: &Speech| {
+        let expression = if speech.term == Some(&REFUSAL) { Expression::Bad } else { speech.expression };
+        Speech { expression, ..speech.clone() }
+    };
+    panel.speech = panel.speech.iter().map(|said| said.map(redden)).collect();
 }

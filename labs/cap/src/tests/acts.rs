@@ -131,12 +131,13 @@ fn the_script_is_the_documented_one() {
 
 #[test]
 fn each_act_rests_on_its_outcome() {
-    let cases: [(&str, &[&str]); 6] = [
+    let cases: [(&str, &[&str]); 7] = [
         ("side=cp&at=79ms", &["Ana saved 1 after 18", "Ben got 1 after 18"]),
         ("side=cp&at=209ms", &["S3 is marked “No majority”", "Ben had a read refused. Ben had a write refused"]),
         ("side=ap&at=209ms", &["S1 and S2 hold 2. S3 holds 3.", "Ben got 1: stale read. Ben saved 3."]),
         ("side=ap&at=330ms", &["Ana saved 2: lost write. Ana got 3.", "S1 has discarded 2. S2 has discarded 2."]),
         ("side=ap&story=bank&at=330ms", &["Ana had a debit of 80: lost write. Ana got 20.", "S1 has discarded −80"]),
+        ("side=cp&timeout=5ms&at=209ms", &["Ana had a write refused (replies too slow)", "(no majority)"]),
         ("side=ca&at=209ms", &["marked “No writes”", "Ana had a write fail (needs all 3)"]),
     ];
     for (query, parts) in cases {

@@ -23,8 +23,8 @@ fn cap_says_who_is_cut_off_and_which_guarantee_is_lost() {
     );
     assert_has(&open("cp").description(), &["Ben was refused", "S3 is marked “No majority”"]);
 
-    let violated = |side| open(side).texts_of_each("violated");
-    assert_eq!([violated("cp"), violated("ap"), violated("both")], [vec!["A"], vec!["C"], vec!["C", "A"]]);
+    let violated = |side| open(side).spoken_text("violated");
+    assert_eq!([violated("cp"), violated("ap"), violated("both")], ["A", "C", "C A"]);
 }
 
 #[test]

@@ -51,7 +51,9 @@ fn board(
 ) -> Option<ControlItem> {
     let is_play = layout.mode == Mode::Play;
     let is_before_choice = layout.mode.is_story() && stage.canvas.run.actions.is_empty();
-    if is_before_choice || session.config.show == Show::Levels || layout.is_editing() {
+    // These texts need the whole panel.
+    let is_crowded = layout.mode.is_prediction() || layout.mode == Mode::Summary;
+    if is_before_choice || is_crowded || session.config.show == Show::Levels || layout.is_editing() {
         return None;
     }
 
@@ -165,7 +167,7 @@ fn acts_board(director: &Rc<Director>, triangle: Html, offered: Vec<Side>) -> Ht
     }
 }
 
-/// Returns the next thing to try. It fits one line on a phone.
+/// Returns the next thing to try. It fits one line on a phone, and asks nothing that the scoreboard answers.
 fn suggestion(config: &CapConfig, director: &Director, act: Act) -> &'static str {
     let CapConfig { show, nodes, story, .. } = *config;
     let split = director.split;
@@ -180,12 +182,14 @@ fn suggestion(config: &CapConfig, director: &Director, act: Act) -> &'static str
             "No single cut could do this to 3 or 5 servers."
         }
         (Show::Only(Side::Cp), Act::Partitioned) if nodes == 4 => "Drag the line. Can one cut stop every server?",
-        (Show::Only(Side::Cp), Act::Partitioned) => "Drag the line, Ana or Ben. Who is refused?",
-        (Show::Only(Side::Cp), _) => "Press AP. What does it cost to always answer?",
-        (_, Act::Partitioned) if is_across => "Heal the network. Do both writes survive?",
+        (Show::Only(Side::Cp), Act::Partitioned) => "Drag the line, Ana or Ben, to see who is refused.",
+        (Show::Only(Side::Cp), _) => "Press AP, to see what always answering costs.",
+        (_, Act::Partitioned) if is_across => "Heal the network, and watch Ana’s write.",
         (_, Act::Partitioned) => "Drag Ben to the other side of the line.",
-        _ if nodes == 3 && story == Story::Register => "Would a fourth server help CP? Try 4 servers.",
-        _ if story == Story::Register => "Does AP suit a cart? And a bank? Try both.",
+        _ if story == Story::Register && nodes == 3 => "Would a fourth server help CP?",
+        _ if story == Story::Register && nodes == 4 && split.cut != 2 => "Press CP. Can one cut stop all four servers?",
+        _ if story == Story::Register => "Does AP suit a shopping cart? Choose “A cart”.",
+        _ if story == Story::Cart => "Does AP suit a bank too? Choose “A bank”.",
         _ => "Why not both C and A? Press CA.",
     }
 }
@@ -210,24 +214,28 @@ fn options_view(director: &Rc<Director>) -> Html {
     }
 }
 
-/// Renders the button that plays the next act, or else this cut under another system.
+/// Renders the button that plays the next act, or else the next thing to compare.
 fn main_button(director: &Rc<Director>, act: Act) -> Html {
-    let session = &director.session;
-    let can_switch = offered_systems(session).contains(&Side::Cp);
-    let (label, next, side) = match (session.config.show, act) {
-        (_, Act::Connected) => ("Partition the network", Act::Partitioned, None),
-        (Show::Only(Side::Ca), _) if can_switch => ("Back to CP", Act::Partitioned, Some(Side::Cp)),
-        _ if act < director.schedule.last_act => ("Heal the network", Act::Healed, None),
-        (Show::Only(Side::Cp), _) if can_switch => ("Try this cut with AP", Act::Partitioned, Some(Side::Ap)),
-        (Show::Only(Side::Ap), _) if can_switch => ("Try this cut with CP", Act::Partitioned, Some(Side::Cp)),
-        _ => ("Play it again", Act::Connected, None),
+    let CapConfig { show, nodes, story, .. } = director.session.config;
+    let can_switch = offered_systems(&director.session).contains(&Side::Cp);
+    let can_add_fourth = can_switch && nodes == 3 && story == Story::Register && director.may_change("nodes");
+
+    let (label, press): (&str, fn(&Director)) = match (show, act) {
+        (_, Act::Connected) => ("Partition the network", |it| it.play(Act::Partitioned)),
+        (Show::Only(Side::Ca), _) if can_switch => ("Back to CP", |it| it.play_system(Act::Partitioned, Side::Cp)),
+        _ if act < director.schedule.last_act => ("Heal the network", |it| it.play(Act::Healed)),
+        (Show::Only(Side::Ap), _) if can_add_fourth => ("Try CP with 4 servers", Director::play_cp_with_four_servers),
+        (Show::Only(Side::Cp), _) if can_switch => {
+            ("Try this cut with AP", |it| it.play_system(Act::Partitioned, Side::Ap))
+        }
+        (Show::Only(Side::Ap), _) if can_switch => {
+            ("Try this cut with CP", |it| it.play_system(Act::Partitioned, Side::Cp))
+        }
+        _ => ("Play it again", |it| it.play(Act::Connected)),
     };
 
     let director = director.clone();
-    let onclick = move |_| match side {
-        Some(side) => director.play_system(next, side),
-        None => director.play(next),
-    };
+    let onclick = move |_| press(&director);
     html! { <button type="button" class="primary next-act" {onclick}>{ dynamic_text(label) }</button> }
 }
 
@@ -243,7 +251,7 @@ fn other_run_button(session: &Session<CapConfig>) -> Html {
     };
     html! {
         <button type="button" class="plain other-run" hidden={!session.access.can_replace_scene} {onclick}>
-            { dynamic_text(if has_acts { "Free play" } else { "Three acts" }) }
+            { dynamic_text(if has_acts { "Free play" } else { "Guided play" }) }
         </button>
     }
 }

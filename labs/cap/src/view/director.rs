@@ -48,6 +48,12 @@ impl Director {
         self.play_with(act, "side", &strings::side(side).to_lowercase());
     }
 
+    pub fn play_cp_with_four_servers(&self) {
+        self.set("side", "cp".to_owned(), UndoStep::New);
+        self.set("nodes", "4".to_owned(), UndoStep::Same);
+        self.go_to(Act::Partitioned, UndoStep::Same);
+    }
+
     /// Ends the partition. "CA" has no third act, so it returns to the first.
     pub fn heal(&self, undo_step: UndoStep) {
         self.go_to(if self.schedule.last_act == Act::Healed { Act::Healed } else { Act::Connected }, undo_step);

@@ -25,7 +25,11 @@ fn bubble(acts: &PlayedActs, panel: &Panel, client: u8, at: Tick) -> Speech {
     rows.extend(requests.map(|request| row(acts, panel, request, at)));
 
     match (rows.pop(), rows.pop()) {
-        (Some(last), Some(first)) => {
+        (Some(mut last), Some(first)) => {
+            // Two rows leave no room for a wait.
+            if matches!(last.second_line, SecondLine::Took(_)) {
+                last.second_line = SecondLine::None;
+            }
             let expression = if first.expression == Expression::Bad { Expression::Bad } else { last.expression };
             Speech { expression, second_line: SecondLine::Then(Box::new(last)), ..first }
         }
@@ -82,7 +86,12 @@ fn refusal(acts: &PlayedActs, request: &Operation) -> Speech {
         (_, Outcome::Refused { .. }) => "Write refused",
         _ => "Write failed",
     };
-    let reason = if acts.side == Side::Cp { "no majority".to_owned() } else { format!("needs all {}", acts.nodes) };
+    let is_partitioned = acts.schedule.act_at(request.invoked) == Act::Partitioned;
+    let reason = match acts.side {
+        Side::Cp if is_partitioned && !acts.is_with_majority(request.client) => "no majority".to_owned(),
+        Side::Ca if is_partitioned && request.command.is_write() => format!("needs all {}", acts.nodes),
+        _ => "replies too slow".to_owned(),
+    };
     Speech { second_line: SecondLine::Note(reason), ..Speech::from_text(text, Expression::Bad) }
 }
 

@@ -107,7 +107,7 @@ fn conclusion(acts: &PlayedActs, act: Act) -> String {
         (Act::Connected, _) => connected(acts),
         (Act::Partitioned, Side::Cp) => partitioned_cp(acts),
         (Act::Partitioned, Side::Ca) => {
-            "“CA” needs every server for a write, so writes fail. Half-done writes stay behind.".to_owned()
+            "“CA” writes fail, but stay on some servers, so later reads can disagree.".to_owned()
         }
         (Act::Partitioned, _) => partitioned_ap(acts),
         (Act::Healed, _) => healed(acts),
@@ -131,10 +131,9 @@ fn connected(acts: &PlayedActs) -> String {
 fn partitioned_cp(acts: &PlayedActs) -> String {
     let PlayedActs { split, nodes, .. } = *acts;
     let refused = &acts.score.harm(Act::Partitioned).refused;
-    let has_majority = |client: &u8| 2 * split.side_of(*client, nodes).len() > nodes.into();
 
     match refused[..] {
-        _ if refused.iter().any(has_majority) => TOO_SLOW.to_owned(),
+        _ if refused.iter().any(|client| acts.is_with_majority(*client)) => TOO_SLOW.to_owned(),
         [] => format!("Ana and Ben are both with the {MAJORITY}, so they notice nothing."),
         [client] => {
             let server = server(split.homes[usize::from(client)]);
@@ -161,12 +160,12 @@ fn partitioned_ap(acts: &PlayedActs) -> String {
 
     match acts.facts.operations().iter().rfind(|request| request.command.is_write()).map(|write| &write.command) {
         Some(Command::Withdraw(_)) if matches!(acts.score.aftermath, Aftermath::Overdrawn(_)) => {
-            "Each side sees the whole balance and pays out. The same money is spent twice.".to_owned()
+            "Each side sees the whole balance, so the same money is spent twice.".to_owned()
         }
         Some(Command::Add(_)) => {
-            format!("Ben gets a {STALE_READ}, and the carts diverge: one has bread, the other eggs.")
+            format!("Ben gets a {STALE_READ}, and the carts diverge: bread here, eggs there.")
         }
-        _ => format!("Ben gets a {STALE_READ}, and the sides diverge: each has a write that the other lacks."),
+        _ => format!("Ben gets a {STALE_READ}, and the sides diverge: each lacks a write."),
     }
 }
 
@@ -187,12 +186,9 @@ fn healed(acts: &PlayedActs) -> String {
                 effect(&write.command)
             )
         }
-        Aftermath::Merged => {
-            "Merging loses no write. But Ben had read a stale cart, so this is still not consistent.".into()
-        }
+        Aftermath::Merged => "Merging loses no write, but Ben’s stale cart was still not consistent.".into(),
         Aftermath::Siblings => {
-            "Both writes are kept as [siblings](term:sibling). Nothing is lost, but this is still not consistent."
-                .into()
+            "Both writes are kept as [siblings](term:sibling), but this is still not consistent.".into()
         }
         Aftermath::NothingLost if during.refused.len() == 2 => {
             "CP answers again. It saved nothing during the partition, so nothing is lost.".to_owned()

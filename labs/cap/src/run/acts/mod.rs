@@ -50,6 +50,11 @@ impl PlayedActs {
         }
     }
 
+    /// Returns whether most servers are on a client's side of the fault line.
+    fn is_with_majority(&self, client: u8) -> bool {
+        2 * self.split.side_of(client, self.nodes).len() > self.nodes.into()
+    }
+
     /// Returns the times at which an act, a request or a loss begins or ends, in order.
     fn milestones(&self) -> Vec<Tick> {
         let acts = Act::ALL.into_iter().filter(|act| *act <= self.schedule.last_act);

@@ -271,8 +271,11 @@ impl BankBuilder {
         let Statement { from, each, .. } = *statement;
         let number = statement.number();
         let narration = &mut self.panel.narration;
-        narration.push(from, format!("Month {number} began with a fresh balance of {BALANCE}. Ana asks for {each}."));
-        narration.push(from + BEN_WITHDRAWS_AT, format!("Later in month {number}, Ben asks for {each}."));
+        // A sentence may still be showing once the money has been paid, so it is in the past tense.
+        narration.push(from, format!("Month {number} began with a fresh balance of {BALANCE}."));
+        narration
+            .push(from + ANA_WITHDRAWS_AT, format!("In month {number}, Ana asked for {each} of a fresh {BALANCE}."));
+        narration.push(from + BEN_WITHDRAWS_AT, format!("Later in month {number}, Ben asked for {each}."));
     }
 
     fn build(self, side: Side, config: &CapConfig) -> Panel {

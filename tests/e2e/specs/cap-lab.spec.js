@@ -104,6 +104,10 @@ test("the main button leads through the three acts of CP, and then of AP", async
   await expect(page.locator(".suggestion")).toContainText("Can one cut stop every server?");
   await lab.undo.click();
   await expect(lab.caption).toContainText("lost write");
+
+  await lab.nextAct.click();
+  await lab.button("Cut two and two").click();
+  await expect(lab.caption).toContainText("Half is not a majority");
 });
 
 test("a drag shows its outcome at once, is one undo step, and heals past the end of the row", async ({ page }) => {

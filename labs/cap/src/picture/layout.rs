@@ -17,6 +17,8 @@ const ARCH_SHARE: f64 = 0.75;
 /// The least room between two servers, unless they would get narrower than [`SERVER_WIDTH_MIN`].
 const GAP_MIN: f64 = 24.0;
 const SERVER_WIDTH_MIN: f64 = 24.0;
+/// Any higher, a server's label would cover the heading of its side.
+const LABEL_Y_MIN: f64 = 44.0;
 /// A lane's servers, and the room above and below them.
 const LANE_SERVER: Point = (62.0, 44.0);
 const LANE_SKY: f64 = 19.0;
@@ -159,12 +161,13 @@ fn place_lane(layout: &mut ClusterLayout, cast: &Cast, row: &[u8], cut: usize, f
 fn place_servers(layout: &mut ClusterLayout, row: &[u8], width: f64, size_max: Point, top: f64) {
     let pitch = width / row.len().max(3) as f64;
     let size = (size_max.0.min(pitch - GAP_MIN).max(SERVER_WIDTH_MIN).floor(), size_max.1);
+    let label_y = if layout.is_lane { top - 13.0 } else { (top - 13.0).max(LABEL_Y_MIN) };
 
     layout.servers = vec![Rect::new((0.0, 0.0), size); row.len()];
     for (nth, &server) in row.iter().enumerate() {
         let x = (layout.size.0 / 2.0 + (nth as f64 - (row.len() - 1) as f64 / 2.0) * pitch).round();
         layout.servers[usize::from(server)].centre = (x, top + size.1 / 2.0);
-        layout.label_spots.push((Anchor::Server(server), Some((x, top - 13.0))));
+        layout.label_spots.push((Anchor::Server(server), Some((x, label_y))));
     }
 }
 

@@ -8,6 +8,7 @@ use faultline_lab_kit::cluster::finite::system::System;
 use faultline_lab_kit::cluster::{Expression, Panel, Speech, TimeSeries};
 use faultline_lab_kit::why::Explained;
 use faultline_model::analysis::explain::RunFacts;
+use faultline_model::sim::history::{Operation, Outcome};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::labels::REFUSAL;
 use faultline_viz::cluster::view_model::{LabData, SecondLine};
@@ -64,7 +65,7 @@ fn untitled_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
         panel.servers_needed = side.side.servers_needed_from(Tick::ZERO);
         panel.timeout = longest_wait(config);
 
-        add_waits(panel);
+        add_notes(panel, side.stats.operations());
         redden_refusals(panel);
         colour_values(panel, &side.stats.experiment);
     }
@@ -90,20 +91,31 @@ fn longest_wait(config: &CapConfig) -> Tick {
     config.timeout + Tick(2 * config.setup().network.client_delay.0)
 }
 
-/// Says under each good answer how long it took, which is the everyday price of consistency.
-fn add_waits(Panel { speech, requests, .. }: &mut Panel) {
-    for (client, said) in (0..).zip(speech) {
-        let timed = |at: Tick| {
+/// Gives each plain good answer a second line.
+fn add_notes(panel: &mut Panel, operations: &[Operation]) {
+    for (client, said) in (0..).zip(&mut panel.speech) {
+        let noted = |at: Tick| {
             let mut speech: Speech = said.at(at).cloned().unwrap_or_default();
-            let request = requests.latest_of(client, at).filter(|request| request.returned == Some(at));
+            let request = operations.iter().rfind(|request| request.client == client && request.returned == Some(at));
             let is_plain = speech.expression == Expression::Good && speech.second_line == SecondLine::None;
             if let Some(request) = request.filter(|_| is_plain) {
-                speech.second_line = SecondLine::Took(at - request.invoked);
+                speech.second_line = note(request, at, operations);
             }
             (at, speech)
         };
-        *said = said.times().map(timed).collect::<TimeSeries<Speech>>();
+        *said = said.times().map(noted).collect::<TimeSeries<Speech>>();
     }
+}
+
+/// Says that an answer is the value of a failed write, or else how long it took, which is the everyday price of consistency.
+fn note(request: &Operation, at: Tick, operations: &[Operation]) -> SecondLine {
+    let has_failed = |write: &Operation| {
+        matches!(write.outcome, Outcome::Failed { .. }) && write.returned.is_some_and(|returned| returned <= at)
+    };
+    if request.outcome.seen().iter().filter_map(|seen| operations.get(seen.write.0 as usize)).any(has_failed) {
+        return SecondLine::Note("a failed write".to_owned());
+    }
+    SecondLine::Took(at - request.invoked)
 }
 
 /// Draws a refusal as something that went wrong, because it violates availability.

@@ -24,7 +24,14 @@ fn cap_says_who_is_cut_off_and_which_guarantee_is_lost() {
     assert_has(&open("cp").description(), &["Ben was refused", "S3 is marked “No majority”"]);
 
     let violated = |side| open(side).spoken_text("violated");
-    assert_eq!([violated("cp"), violated("ap"), violated("both")], ["A", "C", "C A"]);
+    assert_eq!([violated("cp"), violated("ap"), violated("both")], ["A", "C", ""]);
+}
+
+#[test]
+fn a_read_says_that_its_value_is_that_of_a_failed_write() {
+    let steps = "0 write c0 r0 x=1;50 partition r0 | r1 r2;60 write c0 r0 x=2;150 read c0 r0 x;160 read c1 r1 x";
+    let description = page::<CapConfig>(&format!("side=ca&do={steps}&at=155ms")).description();
+    assert_has(&description, &["Ana got 2 (a failed write)"]);
 }
 
 #[test]

@@ -113,9 +113,9 @@ fn triangle(
     let mut triangle = Triangle { chosen: &[], offered, is_partitioned, violations: Violations::default() };
     if !stage.canvas.is_asking {
         triangle.chosen = if config.is_live() { config.show.live_sides() } else { config.show.sides() };
-        for violations in instant.run.model.panels.iter().map(|panel| Violations::at(&instant, panel)) {
-            triangle.violations.consistency |= violations.consistency;
-            triangle.violations.availability |= violations.availability;
+        // With two systems, a cross would not say whose it is.
+        if let [panel] = &instant.run.model.panels[..] {
+            triangle.violations = Violations::at(&instant, panel);
         }
     }
 
@@ -183,6 +183,7 @@ fn suggestion(config: &CapConfig, director: &Director, act: Act) -> &'static str
         }
         (Show::Only(Side::Cp), Act::Partitioned) if nodes == 4 => "Drag the line. Can one cut stop every server?",
         (Show::Only(Side::Cp), Act::Partitioned) => "Drag the line, Ana or Ben, to see who is refused.",
+        (Show::Only(Side::Cp), _) if 2 * split.cut == nodes => "Press AP, to see how it takes the same cut.",
         (Show::Only(Side::Cp), _) => "Press AP, to see what always answering costs.",
         (_, Act::Partitioned) if is_across => "Heal the network, and watch Ana’s write.",
         (_, Act::Partitioned) => "Drag Ben to the other side of the line.",
@@ -219,10 +220,14 @@ fn main_button(director: &Rc<Director>, act: Act) -> Html {
     let CapConfig { show, nodes, story, .. } = director.session.config;
     let can_switch = offered_systems(&director.session).contains(&Side::Cp);
     let can_add_fourth = can_switch && nodes == 3 && story == Story::Register && director.may_change("nodes");
+    let can_halve = nodes == 4 && director.split.cut != 2 && director.may_change("cut");
 
     let (label, press): (&str, fn(&Director)) = match (show, act) {
         (_, Act::Connected) => ("Partition the network", |it| it.play(Act::Partitioned)),
         (Show::Only(Side::Ca), _) if can_switch => ("Back to CP", |it| it.play_system(Act::Partitioned, Side::Cp)),
+        (Show::Only(Side::Cp), Act::Partitioned) if can_halve => {
+            ("Cut two and two", |it| it.play_with(Act::Partitioned, "cut", "2"))
+        }
         _ if act < director.schedule.last_act => ("Heal the network", |it| it.play(Act::Healed)),
         (Show::Only(Side::Ap), _) if can_add_fourth => ("Try CP with 4 servers", Director::play_cp_with_four_servers),
         (Show::Only(Side::Cp), _) if can_switch => {

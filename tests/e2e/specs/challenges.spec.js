@@ -18,7 +18,7 @@ test("Theory's buttons work on the open goal", async ({ page }) => {
 
   const cap = await openLab(page, "cap", "challenge=lose-consistency");
   await cap.tabs.open("Theory");
-  for (const name of ["AP", "CP"]) await cap.controls.getByRole("radio", { name, exact: true }).check();
+  for (const side of ["cp", "ap"]) await cap.controls.getByRole("combobox", { name: "Systems" }).selectOption(side);
   await cap.modes.expectCurrent("Challenges");
 });
 

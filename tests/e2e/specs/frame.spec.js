@@ -62,6 +62,7 @@ async function frameProblems({ shown, describe, outOfView }) {
   const [picture] = shown("#canvas svg");
   const [sentence] = shown(".guide .say, .stage-caption");
   const controls = shown(".panel-body :is(.drawer, .controls) :is(input, select, textarea, button, summary)").slice(0, 1);
+  controls.push(...shown(".lab-board .primary"));
   // In Play and in a brief, the buttons follow the controls.
   const buttons = shown(".guide:not(.play, .design-brief) > .moves > *");
   if (!picture || !sentence || controls.length + buttons.length === 0) return ["a part is missing"];

@@ -18,7 +18,7 @@ const ARCH_SHARE: f64 = 0.75;
 const GAP_MIN: f64 = 24.0;
 const SERVER_WIDTH_MIN: f64 = 24.0;
 /// Any higher, a server's label would cover the heading of its side.
-const LABEL_Y_MIN: f64 = 44.0;
+const LABEL_Y_MIN: f64 = 42.0;
 /// A lane's servers, and the room above and below them.
 const LANE_SERVER: Point = (62.0, 44.0);
 const LANE_SKY: f64 = 19.0;

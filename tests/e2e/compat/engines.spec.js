@@ -130,8 +130,8 @@ test("a lesson underlines its glossary terms and fits a phone", async ({ site, e
 for (const [path, parts] of [
   // Compared systems are stacked, and form one picture.
   ["labs/cap/?embed=1&live=96ms&workload=value&do=", [".stage .pictures.stacked", SELECTORS.picture]],
-  ["labs/cap/?embed=1&step=6", [".scoreboard", SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton]],
-  ["labs/cap/?embed=1&mode=play", [".cap-triangle", ".scoreboard", ".next-act", SELECTORS.picture]],
+  ["labs/cap/?embed=1&step=6", [SELECTORS.picture, ".scoreboard", SELECTORS.storySentence, SELECTORS.storyButton]],
+  ["labs/cap/?embed=1&mode=play", [SELECTORS.picture, ".cap-triangle", ".scoreboard", ".next-act"]],
   ["labs/quorum/?embed=1", [SELECTORS.picture, SELECTORS.storySentence, SELECTORS.storyButton, SELECTORS.slider]],
   ["labs/healing/?embed=1&mode=play", [SELECTORS.picture, SELECTORS.slider]],
   ["labs/quorum/?embed=1&lock=n", [SELECTORS.picture, `${SELECTORS.slider}:disabled`]],

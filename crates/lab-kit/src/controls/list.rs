@@ -17,8 +17,8 @@ pub struct Controls {
     pub prompt: Option<&'static str>,
     /// Whether the main controls have read-outs, for which a small frame takes some height from the picture.
     pub is_priced: bool,
-    /// A figure that follows the run, and is itself the control of some settings. The guide has it in every mode, in
-    /// place of their usual controls.
+    /// A figure that follows the run, and is itself the control of some settings. The guide has it in place of
+    /// their usual controls.
     pub board: Option<ControlItem>,
     /// What the settings lead to, in one sentence or formula.
     pub result: Option<Html>,

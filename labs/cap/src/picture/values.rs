@@ -1,7 +1,7 @@
 //! Gives each value of a finite run its author's colour, and a cart's items their icons.
 
 use faultline_lab_kit::cluster::finite::experiment::Experiment;
-use faultline_lab_kit::cluster::{MessageGlyph, MessageHop, Panel, Participant, TimeSeries, ValueCard};
+use faultline_lab_kit::cluster::{MessageGlyph, MessageHop, Panel, Participant, ValueCard};
 use faultline_model::sim::history::{Command, Operation};
 use faultline_model::units::tick::Tick;
 use faultline_viz::cluster::view_model::Pictogram;
@@ -16,10 +16,10 @@ const ICONS: [(&str, &str); 3] = [
 /// Colours the values on the servers, in the bubbles and in flight.
 pub fn colour_values(panel: &mut Panel, run: &Experiment) {
     for (server, views) in (0..).zip(&mut panel.servers) {
-        update(views, |view, at| colour(&mut view.cards, Participant::Server(server), at, run));
+        views.update(|view, at| colour(&mut view.cards, Participant::Server(server), at, run));
     }
     for (client, said) in (0..).zip(&mut panel.speech) {
-        update(said, |speech, at| colour(&mut speech.cards, Participant::Client(client), at, run));
+        said.update(|speech, at| colour(&mut speech.cards, Participant::Client(client), at, run));
     }
 
     let coloured = |hop: &MessageHop| {
@@ -30,14 +30,6 @@ pub fn colour_values(panel: &mut Panel, run: &Experiment) {
         hop
     };
     panel.hops = panel.hops.iter().map(coloured).collect();
-}
-
-fn update<T: Clone + PartialEq>(series: &mut TimeSeries<T>, change: impl Fn(&mut T, Tick)) {
-    let changed = series.times().zip(series.values().cloned()).map(|(at, mut value)| {
-        change(&mut value, at);
-        (at, value)
-    });
-    *series = changed.collect();
 }
 
 /// Colours the cards that `holder` has at a time.

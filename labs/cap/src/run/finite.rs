@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_lab_kit::cluster::finite::FiniteRun;
 use faultline_lab_kit::cluster::finite::experiment::ReplicaState;
 use faultline_lab_kit::cluster::finite::system::System;
-use faultline_lab_kit::cluster::{Expression, Panel, Speech, TimeSeries};
+use faultline_lab_kit::cluster::{Expression, Panel};
 use faultline_lab_kit::why::Explained;
 use faultline_model::analysis::explain::RunFacts;
 use faultline_model::sim::history::{Operation, Outcome};
@@ -65,8 +65,7 @@ fn untitled_run(config: &CapConfig, is_narrow: bool) -> FiniteRun {
         panel.servers_needed = side.side.servers_needed_from(Tick::ZERO);
         panel.timeout = longest_wait(config);
 
-        add_notes(panel, side.stats.operations());
-        redden_refusals(panel);
+        annotate_bubbles(panel, side.stats.operations());
         colour_values(panel, &side.stats.experiment);
     }
 
@@ -91,19 +90,19 @@ fn longest_wait(config: &CapConfig) -> Tick {
     config.timeout + Tick(2 * config.setup().network.client_delay.0)
 }
 
-/// Gives each plain good answer a second line.
-fn add_notes(panel: &mut Panel, operations: &[Operation]) {
+/// Gives each plain good answer a second line, and draws a refusal as a violation of availability.
+fn annotate_bubbles(panel: &mut Panel, operations: &[Operation]) {
     for (client, said) in (0..).zip(&mut panel.speech) {
-        let noted = |at: Tick| {
-            let mut speech: Speech = said.at(at).cloned().unwrap_or_default();
+        said.update(|speech, at| {
             let request = operations.iter().rfind(|request| request.client == client && request.returned == Some(at));
             let is_plain = speech.expression == Expression::Good && speech.second_line == SecondLine::None;
             if let Some(request) = request.filter(|_| is_plain) {
                 speech.second_line = note(request, at, operations);
             }
-            (at, speech)
-        };
-        *said = said.times().map(noted).collect::<TimeSeries<Speech>>();
+            if speech.term == Some(&REFUSAL) {
+                speech.expression = Expression::Bad;
+            }
+        });
     }
 }
 
@@ -116,13 +115,4 @@ fn note(request: &Operation, at: Tick, operations: &[Operation]) -> SecondLine {
         return SecondLine::Note("a failed write".to_owned());
     }
     SecondLine::Took(at - request.invoked)
-}
-
-/// Draws a refusal as something that went wrong, because it violates availability.
-fn redden_refusals(panel: &mut Panel) {
-    let redden = |speech: &Speech| {
-        let expression = if speech.term == Some(&REFUSAL) { Expression::Bad } else { speech.expression };
-        Speech { expression, ..speech.clone() }
-    };
-    panel.speech = panel.speech.iter().map(|said| said.map(redden)).collect();
 }

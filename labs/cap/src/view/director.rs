@@ -66,7 +66,7 @@ impl Director {
         self.playhead.seek(self.schedule.rest(act));
     }
 
-    pub fn set(&self, key: &'static str, text: String, undo_step: UndoStep) {
+    fn set(&self, key: &'static str, text: String, undo_step: UndoStep) {
         self.session.set(key, InputValue { text, undo_step });
     }
 

@@ -46,6 +46,15 @@ impl<T> TimeSeries<T> {
         self.0.iter().map(|(at, value)| (*at, function(value))).collect()
     }
 
+    /// Changes each value, given the time at which it was set.
+    pub fn update(&mut self, change: impl Fn(&mut T, Tick))
+    where
+        T: PartialEq,
+    {
+        self.0.iter_mut().for_each(|(at, value)| change(value, *at));
+        self.0.dedup_by(|(_, later), (_, earlier)| later == earlier);
+    }
+
     /// Returns the value at `at`, or `None` before the first one.
     pub fn at(&self, at: Tick) -> Option<&T> {
         self.entry_at(at).map(|(_, value)| value)

@@ -219,6 +219,8 @@ impl<C: Explained> Asked<'_, C> {
 fn is_way_to_cope(lab: &str, own_values: &BTreeMap<&str, String>, key: &str, value: &str) -> bool {
     match (lab, key) {
         (_, "do" | "seed" | "story" | "workload" | "ben" | "gap" | "logs") => false,
+        // These replace the script, with its faults.
+        ("cap", "cut" | "ana") => false,
         // The other settings lay out another ring.
         ("store", _) => matches!(key, "w" | "r"),
         // These renumber the servers.
@@ -238,6 +240,7 @@ fn is_way_to_cope(lab: &str, own_values: &BTreeMap<&str, String>, key: &str, val
         }
         // A larger quorum or a worse network helps only by accident, as when it delays a request until a fault is over.
         ("quorum", "r" | "w") => value.parse::<u8>().ok() < own_values[key].parse().ok(),
+        ("cap", "side") => own_values[key] == "ca" || matches!(value, "ap" | "eventual" | "weak"),
         (_, "lat") => value == "1ms",
         (_, "loss") => value == "0",
         (_, "between") => value == "0ms",

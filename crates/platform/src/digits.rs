@@ -22,7 +22,8 @@ pub fn precise_percent(probability: Probability) -> String {
     format::with_percent_sign(precise_number(probability))
 }
 
-fn precise_number(probability: Probability) -> String {
+/// Like [`precise_percent`], without the sign.
+pub fn precise_number(probability: Probability) -> String {
     if probability.up.min(probability.down) < 0.01 {
         probability.percent()
     } else {
@@ -30,7 +31,8 @@ fn precise_number(probability: Probability) -> String {
     }
 }
 
-fn as_fraction(percent: &str) -> String {
+/// Rewrites the number of a percentage as a decimal fraction: `98.01` becomes `0.9801`.
+pub fn as_fraction(percent: &str) -> String {
     if !percent.is_ascii() {
         // Beyond 24 nines, the percentage is in scientific notation.
         return format!("({percent})\u{a0}%");

@@ -96,26 +96,20 @@ pub fn rough_duration(seconds: f64) -> String {
     }
 }
 
-/// Formats a duration by the first two units of its exact form, without rounding: `1 h 58 min`.
-pub fn leading_units(span: Tick) -> String {
-    span.to_string().split(' ').take(4).collect::<Vec<_>>().join(" ")
-}
-
-/// Formats a duration with at most two units: `4.2 s`, `3 h 20 min`.
+/// Formats a duration, rounded to at most two units: `4.2 s`, `3 h 20 min`.
 pub fn two_unit_duration(span: Tick) -> String {
-    let units = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
-    match units.iter().position(|(unit, _)| span >= *unit) {
-        None => span.to_string(),
-        Some(3) => format!("{} s", fixed(span.0 as f64 / 1e6, 1)),
-        Some(at) => {
-            let (large, name) = units[at];
-            let (small, rest) = units[at + 1];
-            // Round to the smaller unit first, so that the remainder is never 60.
-            let n = (span.0 + small.0 / 2) / small.0;
-            let each = large.0 / small.0;
-            format!("{} {name} {} {rest}", n / each, n % each)
-        }
-    }
+    const UNITS: [(Tick, &str); 4] = [(Tick::DAY, "d"), (Tick::HOUR, "h"), (Tick::MINUTE, "min"), (Tick::SECOND, "s")];
+    // Half of the last digit of the next smaller form, which would otherwise read `60 min 0 s`.
+    const MARGINS: [Tick; 3] = [Tick::from_secs(30), Tick::from_millis(500), Tick::from_millis(50)];
+
+    let Some(at) = (0..MARGINS.len()).find(|at| span + MARGINS[*at] >= UNITS[*at].0) else {
+        return if span < Tick::SECOND { span.to_string() } else { seconds(span, 1) };
+    };
+    let (large, name) = UNITS[at];
+    let (small, rest) = UNITS[at + 1];
+    let n = (span.0 + small.0 / 2) / small.0;
+    let each = large.0 / small.0;
+    format!("{} {name} {} {rest}", n / each, n % each)
 }
 
 /// Formats a duration to about two significant digits: `52 s`, `8.6 min`, `3.6 h`.

@@ -136,6 +136,11 @@ impl Probability {
     pub fn percent(self) -> String {
         format_percent(self)
     }
+
+    /// Like [`Probability::percent`], with `n_digits` significant digits, from 4 to 15.
+    pub fn percent_with_digits(self, n_digits: usize) -> String {
+        format_digits(self, n_digits.clamp(4, 15))
+    }
 }
 
 /// Maximum number of nines that [`format_percent`] writes out.
@@ -143,6 +148,10 @@ pub const NINES_SHOWN_MAX: i32 = 24;
 
 /// Formats an availability in percent; see [`Probability::percent`].
 pub fn format_percent(probability: Probability) -> String {
+    format_digits(probability, 4)
+}
+
+fn format_digits(probability: Probability, n_digits: usize) -> String {
     if probability.down <= 0.0 {
         return "100".into();
     }
@@ -150,33 +159,33 @@ pub fn format_percent(probability: Probability) -> String {
         return "0".into();
     }
     let is_mostly_up = probability.down <= probability.up;
-    let (digits, exponent) = four_digits(if is_mostly_up { probability.down } else { probability.up });
+    let (digits, exponent) = leading_digits(if is_mostly_up { probability.down } else { probability.up }, n_digits);
     if exponent < -NINES_SHOWN_MAX {
-        let formatted = scientific(digits, exponent + 2);
+        let formatted = scientific(digits, n_digits, exponent + 2);
         return if is_mostly_up { format!("100 − {formatted}") } else { formatted };
     }
-    // digits · 10^(exponent − 3) as a fraction is digits · 10^−places in percent. Beyond four places, the gap between
-    // the point and the digits is all nines or all zeros.
-    let places = usize::try_from(1 - exponent).unwrap_or(0);
-    let between = places.saturating_sub(4);
-    let last = places.min(4);
+    // The number is digits · 10^−places in percent. If there are more places than digits, the gap between the point
+    // and the digits is all nines or all zeros.
+    let places = usize::try_from(n_digits as i32 - 3 - exponent).unwrap_or(0);
+    let between = places.saturating_sub(n_digits);
+    let last = places.min(n_digits);
     let unit = 10u64.pow(last as u32);
     let (value, filling) = if is_mostly_up { (100 * unit - digits, "9") } else { (digits, "0") };
     let text = format!("{}.{}{:0last$}", value / unit, filling.repeat(between), value % unit);
     text.trim_end_matches('0').trim_end_matches('.').into()
 }
 
-/// Rounds a number to the form d.ddd·10^e, and returns (dddd, e).
-fn four_digits(value: f64) -> (u64, i32) {
-    let text = format!("{value:.3e}").replace('.', "");
+/// Rounds a number to the form d.ddd·10^e with `n_digits` digits, and returns (dddd, e).
+fn leading_digits(value: f64, n_digits: usize) -> (u64, i32) {
+    let text = format!("{value:.*e}", n_digits - 1).replace('.', "");
     let parsed = text.split_once('e').and_then(|(digits, exponent)| digits.parse().ok().zip(exponent.parse().ok()));
     parsed.expect("a probability is finite")
 }
 
-/// Formats (2500, −40) as `2.5×10⁻⁴⁰`.
-fn scientific(digits: u64, exponent: i32) -> String {
+/// Formats the four digits 2500 with the exponent −40 as `2.5×10⁻⁴⁰`.
+fn scientific(digits: u64, n_digits: usize, exponent: i32) -> String {
     let raised: String = exponent.to_string().chars().map(superscript).collect();
-    format!("{}×10{raised}", format_fixed(digits, 3))
+    format!("{}×10{raised}", format_fixed(digits, n_digits - 1))
 }
 
 fn superscript(c: char) -> char {

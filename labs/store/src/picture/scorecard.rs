@@ -7,7 +7,7 @@ use faultline_model::partitioning::store::formulas::{PartAvailability, block_dia
 use faultline_model::partitioning::store::{Client, Cluster, FaultKind, Key};
 use faultline_model::units::tick::Period;
 use faultline_platform::content::ViewOption;
-use faultline_platform::format::{leading_units, pluralise};
+use faultline_platform::format::{pluralise, two_unit_duration};
 use faultline_platform::navigation::Link;
 use faultline_platform::query;
 use faultline_platform::route::Route;
@@ -97,7 +97,7 @@ fn availability(cluster: &Cluster, parts: PartAvailability, key: Key, reveal: Re
             <span class="hidden-name">{ ": open as a block diagram" }</span>
         </>
     };
-    let downtime = format!("down {} a year", leading_units(available.downtime(Period::Year)));
+    let downtime = format!("down {} a year", two_unit_duration(available.downtime(Period::Year)));
     figure(diagram_link(cluster, weaker, key, parts, link_text), downtime)
 }
 

@@ -3,11 +3,14 @@
 //! - `settings` maps the URL to a configuration, and reads typed diagrams and figures
 //! - `run` evaluates it exactly and by simulation, traces the user's `crashes`, and writes the `working` and the
 //!   `report`
-//! - `picture` draws the `sheet`: the `scene` with its `diagram`, and the `year_strip`
-//! - `view` is the page, with its `controls` and the state of `editing`. Its `rest` lists what loads later
+//! - `picture` draws the diagram with its `ledger`, and the `year_strip`
+//! - `builder` lays the controls that edit a diagram over that picture
+//! - `view` is the page, with its `board` and its `controls`. Its `rest` lists what loads later
 //! - `tabs` has the theory and the results, `solve` the sheets of Solve and the Working tab, and `problems` sets exam
 //!   problems
 
+mod builder;
+mod figures;
 mod picture;
 mod problems;
 mod run;
@@ -37,7 +40,7 @@ lab_entry!(LAB, AvailabilityConfig, availability, availability_static);
 
 impl LabSpec for AvailabilityConfig {
     const HIDEABLE: &'static [EmbedOption] = &[
-        ("toolbar", strings::TOOLBAR_LABEL),
+        ("toolbar", "Edit the diagram"),
         ("block-editor", strings::SELECTED),
         ("play-bar", "Repair switch and examples"),
         ("play-panels", "Working, cut sets and solving"),
@@ -65,7 +68,7 @@ impl LabSpec for AvailabilityConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        picture::static_view::static_diagram(self, props.viewport.is_narrow)
+        picture::static_view::static_diagram(self, props.viewport.is_narrow, &picture::ledger::Reveal::Everything)
     }
 
     fn numbers(&self) -> Numbers {

@@ -3,7 +3,7 @@
 use faultline_model::reliability::availability::{ComponentResult, Evaluation};
 use faultline_model::reliability::block_diagram::{Block, Name, Rating, Spec};
 use faultline_model::reliability::mtbf::at_repair_time;
-use faultline_model::reliability::outages::{OutageTimeline, Simulation};
+use faultline_model::reliability::outages::Simulation;
 use faultline_model::statistics::confidence::Interval;
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::calendar::Calendar;
@@ -12,7 +12,6 @@ use faultline_platform::digits::in_hours;
 use faultline_platform::format::{self, fixed, join_words, pluralise, significant};
 
 use super::run::causes::has_unequal_members;
-use super::run::crashes::{instance_ids, is_single_point_of_failure, survives};
 use super::run::working;
 use super::run::working::Dependence;
 use super::settings::AvailabilityConfig;
@@ -161,34 +160,10 @@ pub fn downtime(probability: Probability, period: Period, calendar: Calendar) ->
     }
 }
 
-/// Formats the downtime in its two largest units: `17 h 31 min`. It is that of a month if months have 30 days, and
-/// otherwise that of a year.
-pub fn headline_downtime(system: Probability, calendar: Calendar) -> String {
-    let exact = system.downtime_in(if calendar == Calendar::Average { Period::Year } else { Period::Month }, calendar);
-    if exact == Tick::ZERO && system.down > 0.0 {
-        return "under 1 µs".to_owned();
-    }
-    format::leading_units(exact)
-}
-
 // --- The picture and the controls
 
 pub const THE_SYSTEM: &str = "the system";
 pub const MIXED: &str = "different values";
-
-/// Truncates text with an ellipsis.
-pub fn shorten(text: &str, chars_max: usize) -> String {
-    if text.chars().count() > chars_max {
-        text.chars().take(chars_max - 1).chain(['…']).collect()
-    } else {
-        text.to_owned()
-    }
-}
-
-/// Says how many of a component's `n` instances have crashed.
-pub fn n_down(n_down: usize, n: usize) -> String {
-    if n == 1 { "down".to_owned() } else { format!("{n_down} of {n} down") }
-}
 
 /// Names a group's arrangement: `in series`, `in parallel` or `2 of 3`.
 pub fn arrangement(config: &AvailabilityConfig, group: &Block) -> String {
@@ -249,73 +224,6 @@ pub fn refusal(reason: &str) -> String {
     format!("That is not possible: {}.", reason.replace('`', ""))
 }
 
-/// Returns the caption. `exact` is `None` while a question hides the outcome.
-pub fn caption(config: &AvailabilityConfig, exact: Option<&Evaluation>, selected: Option<&Block>) -> String {
-    if let Some(last) = config.crashed.last() {
-        return crash_caption(config, last);
-    }
-    let Some(exact) = exact else {
-        return "Make your prediction to see the result.".to_owned();
-    };
-
-    let detail = match selected {
-        Some(block) => about_selection(config, block),
-        None => advice(exact),
-    };
-    format!("The system is up {} of the time. {detail}", format::probability(exact.system))
-}
-
-/// Says what has crashed, and whether the system survives. `last` is the id of the latest instance to crash.
-fn crash_caption(config: &AvailabilityConfig, last: &str) -> String {
-    let subject = match config.crashed.len() {
-        1 => format!("“{}” has", instance_label(last)),
-        n => format!("{n} components have"),
-    };
-    if !survives(&config.diagram, &config.crashed) {
-        return format!("{subject} crashed and no spare can take over. Ana sees an [outage](term:downtime).");
-    }
-
-    let standby = standby_state(config, last);
-    let why = standby.as_deref().unwrap_or(", but [redundancy](term:redundancy) keeps the system up");
-    format!("{subject} crashed{why}.")
-}
-
-/// Names the idea that a selected block shows.
-fn about_selection(config: &AvailabilityConfig, block: &Block) -> String {
-    let diagram = &config.diagram;
-    let sentence = match block {
-        Block::Component(name) if is_single_point_of_failure(diagram, name) => {
-            "This component is a [single point of failure](term:single-point-of-failure)."
-        }
-        Block::Component(_) => "This component has [redundancy](term:redundancy).",
-        Block::Series(_) => "These blocks are [in series](term:series).",
-        Block::Parallel(_) => "These blocks are [in parallel](term:parallel).",
-        group if group.as_bridge().is_some() => "These blocks form a [bridge](term:bridge).",
-        group if diagram.as_standby(group).is_some() => "These units are in [cold standby](term:cold-standby).",
-        group => return format!("This group needs [{}](term:k-of-n) to be up.", arrangement(config, group)),
-    };
-    sentence.to_owned()
-}
-
-/// Says what to do next while nothing is selected.
-fn advice(exact: &Evaluation) -> String {
-    match weakest(exact).collect::<Vec<_>>()[..] {
-        [name] if exact.components.len() > 1 => format!("Improve “{}” first.", component_label(name)),
-        _ => "Press a component to change it.".to_owned(),
-    }
-}
-
-/// Continues a sentence about a crash with the unit that runs, if the crashed one is in a standby group that has any.
-fn standby_state(config: &AvailabilityConfig, crashed: &str) -> Option<String> {
-    let name = config.diagram.instances().into_iter().find(|instance| instance.id == crashed)?.name;
-    let units = config.diagram.standby_units(&name).map(|_| instance_ids(&config.diagram, &name))?;
-    let running = units.iter().position(|id| !config.crashed.contains(id))?;
-    Some(match (running, instance_label(&units[running])) {
-        (0, label) => format!(", but the active unit, “{label}”, carries on"),
-        (_, label) => format!(", so “{label}” leaves [cold standby](term:cold-standby) and starts to age"),
-    })
-}
-
 /// Says what has crashed, but not what follows from it.
 pub fn crashes_so_far(config: &AvailabilityConfig) -> String {
     format!("{} {} crashed.", crashed_names(config), if config.crashed.len() == 1 { "has" } else { "have" })
@@ -335,19 +243,11 @@ pub fn in_one_unit(span: Tick) -> String {
     format!("{}\u{a0}{name}", fixed(number, decimals))
 }
 
-/// Labels a row whose outages are not drawn one by one.
-pub fn too_many_to_draw(timeline: &OutageTimeline) -> String {
-    format!("{} short outages", format::format_thousands(timeline.n_outages))
-}
-
-// --- Redundancy prompts
-
 /// Joins names for a sentence: `a, b and c`.
 pub fn join_names(names: &[Name]) -> String {
     join_words(&names.iter().map(component_label).collect::<Vec<_>>(), "and")
 }
 
-pub const TOOLBAR_LABEL: &str = "Edit the diagram";
 pub const SELECTED: &str = "Selected";
 pub const NEEDED: &str = "How many are needed";
 

@@ -68,6 +68,8 @@ pub struct PageSlots<'a> {
     pub play_prompt: Option<&'static str>,
     /// Shown in Play mode, below the lab's sentence.
     pub play: Html,
+    /// Whether the goal of an embed's host stands in the guide, rather than above the frame.
+    pub has_goal_in_guide: bool,
     /// The anomaly that Play names, in place of the lab's sentence.
     pub anomaly: Option<Html>,
     /// An open "Why?", which takes the place of the guide and the main controls.
@@ -119,7 +121,7 @@ impl LabLayout {
                 { warnings }
                 { page.mismatch_notice(expected) }
                 { page.notice.clone() }
-                <div ref={&self.banner_host}></div>
+                <>{ for (!page.has_goal_in_guide).then(|| html! { <div ref={&self.banner_host}></div> }) }</>
                 <div class="frame">{ self.bench(&page, shown, mode_name == "goal") }</div>
                 <PresenterMode is_on={self.is_presented} on_move={&self.on_move} />
             </div>

@@ -66,6 +66,7 @@ pub(super) fn panel(layout: &LabLayout, page: &PageSlots, shown: Shown, placed: 
             </button>
             <div id={PANEL_ID} class={classes!("panel-body", page.selection.is_some().then_some("selecting"))}
                 role="tabpanel" aria-label={tab_name(room.tab())} tabindex={room.tab().map(|_| "0")}>
+                <>{ for page.has_goal_in_guide.then(|| html! { <div ref={&layout.banner_host}></div> }) }</>
                 <div class="guide-host">{ guide(layout, page) }</div>
                 <div class="challenge-host" ref={&layout.challenge_host}></div>
                 { settings(layout, page, others) }

@@ -88,7 +88,7 @@ pub struct LabLayout {
     pub(crate) share_hosts: [NodeRef; 2],
     /// The element among the main controls that takes a goal's own.
     pub(crate) goal_host: NodeRef,
-    /// The element above the frame that takes the goal of an embed's host.
+    /// The element that takes the goal of an embed's host.
     pub(crate) banner_host: NodeRef,
 }
 

@@ -216,6 +216,12 @@ impl<C: Config> PageState<C> {
         Access::new(self.mode(), &self.host)
     }
 
+    /// Returns the scenes that Undo would bring back without leaving the mode, the latest first.
+    pub fn earlier_scenes(&self) -> impl Iterator<Item = &C> {
+        let screens = self.history.past.iter().rev();
+        screens.take_while(|screen| screen.mode.is_same_place(self.mode())).map(|screen| &screen.scene)
+    }
+
     pub fn can_undo(&self) -> bool {
         !self.history.past.is_empty()
     }

@@ -10,7 +10,8 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::content::strip_terms;
 use faultline_ui::lazy_view;
 
-use super::static_view::{diagram_with_result, result_lines};
+use super::ledger::Reveal;
+use super::static_view::static_diagram;
 use crate::run::causes::causes;
 use crate::run::{causes, working};
 use crate::settings::AvailabilityConfig;
@@ -23,15 +24,15 @@ fn clip(props: &StaticViewProps) -> RunClip {
     let config = AvailabilityConfig::from_query(&props.query).0;
     let lines = working_lines(&config);
     let end_s = lines.len().max(1) as u64;
-    let result = result_lines(&config);
 
     // The blocks of a common cause are the first step of the working.
     let without_common_cause = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
     let frame = move |at| {
-        let shown = if second(at) < end_s { ["?".to_owned(), String::new()] } else { result.clone() };
+        let unknown = Reveal::Only(format!("{} = ?", strings::symbol(&config)));
+        let reveal = if second(at) < end_s { unknown } else { Reveal::Everything };
         let drawn = if second(at) == 0 { &without_common_cause } else { &config };
         let is_narrow = true;
-        diagram_with_result(drawn, is_narrow, shown)
+        static_diagram(drawn, is_narrow, &reveal)
     };
 
     RunClip {

@@ -157,7 +157,7 @@ pub fn curve(props: &PlayProps) -> Html {
 }
 
 fn compared_component(context: &EditorContext) -> Name {
-    reference_component(&context.session.config, context.selected().map(|(_, block)| block))
+    reference_component(&context.session.config, context.selected())
 }
 
 /// Draws a piece of a curve for the key.

@@ -1,16 +1,17 @@
-//! The lab's picture: the block diagram with its working, and the simulated year.
+//! The lab's one picture: the block diagram with its ledger, and the simulated year.
+//!
+//! `tree` says what is drawn, `layout` where, and `draw` how. The [`builder`](crate::builder) lays its controls over it.
 
-mod calculation;
 pub mod clip;
 pub mod curve;
 pub mod description;
-pub mod diagram;
 pub mod draw;
 pub mod highlight;
-pub mod nines_scale;
-pub mod scene;
-pub mod sheet;
+pub mod layout;
+pub mod ledger;
+pub mod metrics;
 pub mod static_view;
-pub mod view_model;
+pub mod text_fit;
+pub mod tree;
 pub mod year_playback;
 pub mod year_strip;

@@ -1,144 +1,72 @@
-//! The lab's picture for lessons and cards: one image with a text alternative, and the result below the diagram.
+//! The lab's picture for lessons, cards and Solve: one image with a text alternative.
 
-use faultline_lab_kit::solve::drawing::framed;
-use faultline_model::reliability::availability::evaluate;
-use faultline_model::reliability::block_diagram::Block;
-use faultline_model::reliability::mission::{Mission, hours};
+use faultline_lab_kit::solve::drawing::{framed, room};
+use faultline_model::reliability::mission::hours;
 use faultline_model::statistics::probability::Probability;
-use faultline_model::units::calendar::Calendar;
-use faultline_platform::digits::{in_hours, precise_percent};
-use faultline_platform::format;
+use faultline_platform::digits::in_hours;
 use faultline_study::problem::Figure;
-use faultline_viz::avatar::{Expression, avatar};
-use faultline_viz::shapes::spaced_text;
+use faultline_viz::shapes::{coord, view_box};
 use yew::prelude::*;
 
 use super::description::describe_diagram;
-use super::draw::{block_shape, cause_boxes, wires};
-use super::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
-use crate::run::causes::causes;
-use crate::run::common_cause;
+use super::draw::{Labels, ana, diagram, unmarked, words};
+use super::layout::{Layout, Room};
+use super::ledger::{self, Reveal, ledger};
+use super::metrics::Width;
+use super::text_fit::{FONT_MIN, size_to_fit};
+use super::tree::AllNeeded;
+use crate::figures;
+use crate::run::crashes::survives;
+use crate::run::stages::{Stages, probability_of};
 use crate::settings::AvailabilityConfig;
-use crate::strings;
 
-const WIDE: Metrics = Metrics { component: [124, 52], gap: 36, header: 22, lead: 18, font_size: 16 };
-const NARROW: Metrics = Metrics { gap: 20, header: 22, font_size: 15, ..Metrics::TIGHT };
-/// The room for Ana, before the first terminal.
-const ANA_WIDTH: i32 = 48;
+pub const CLASS: &str = "people-picture diagram";
+/// The height of the line that states the result.
+const RESULT_HEIGHT: f64 = 32.0;
 
-/// Renders a configuration's diagram and result.
-pub fn static_diagram(config: &AvailabilityConfig, is_narrow: bool) -> Html {
-    diagram_with_result(config, is_narrow, result_lines(config))
-}
+/// Renders a configuration's diagram. Unless it is `Reveal::Everything`, `reveal` takes the place of its figures.
+pub fn static_diagram(config: &AvailabilityConfig, is_narrow: bool, reveal: &Reveal) -> Html {
+    let size = if is_narrow { (330.0, 340.0) } else { (720.0, 420.0) };
+    let ledger_height = ledger::height(Width::of(size)) + RESULT_HEIGHT;
+    let layout = Layout::new(config, &Room { has_ana: true, ledger_height, ..Room::bare(size, AllNeeded::Chain) });
 
-/// Returns the result's two lines. They are empty if the diagram is too large to evaluate.
-pub fn result_lines(config: &AvailabilityConfig) -> [String; 2] {
-    let lines = match config.mission.map(hours) {
-        Some(t) => Mission::new(&config.diagram)
-            .map(|mission| [precise_percent(mission.reliability(t)), format!("reliability at {}", in_hours(t))]),
-        None => evaluate(&config.diagram, common_cause(config))
-            .map(|exact| [format::probability(exact.system), downtime_phrase(exact.system, config.calendar)]),
-    };
-    lines.unwrap_or_default()
-}
+    let system = probability_of(&config.diagram, config).filter(|_| *reveal == Reveal::Everything);
+    let stages = system.map(|system| Stages::new(config, system));
+    let result = system.map(|system| result_line(config, system)).unwrap_or_default();
+    let label = describe_diagram(config) + &system.map(|_| format!(" Result: {result}.")).unwrap_or_default();
 
-/// Formats the downtime as a phrase: `down 17 h 31 min a year`.
-fn downtime_phrase(system: Probability, calendar: Calendar) -> String {
-    let period = if calendar == Calendar::Average { "a year" } else { "in 30 days" };
-    if system.down > 0.0 {
-        format!("down {} {period}", strings::headline_downtime(system, calendar))
-    } else {
-        "never down".to_owned()
-    }
-}
-
-/// Renders a configuration's diagram, with the two given lines in the place of the result.
-pub fn diagram_with_result(config: &AvailabilityConfig, is_narrow: bool, [result, detail]: [String; 2]) -> Html {
-    let vm = view_model(&config.diagram, if is_narrow { NARROW } else { WIDE }, Replicas::Chained, &causes(config));
-    let mut label = describe_diagram(config);
-    if !detail.is_empty() {
-        label += &format!(" Result: {result}, {detail}.");
-    }
-
-    let width = (vm.width + ANA_WIDTH).max(if is_narrow { 320 } else { 560 });
-    let middle = (vm.width - ANA_WIDTH) / 2;
+    let (width, height) = layout.size;
     // The page scales a long diagram down, so the result grows with it.
-    let font_size = (width / if is_narrow { 26 } else { 50 }).max(16);
-    let height = vm.height + 4 * font_size;
+    let font_size = size_to_fit(&result, width - 16.0, (18.0 * width / size.0).min(26.0)).unwrap_or(FONT_MIN);
+    let labels = if system.is_some() { Labels::ALL } else { Labels::GIVEN };
+    let is_given = system.is_some() || config.crashed.is_empty();
+    let is_up = is_given.then(|| survives(&config.diagram, &config.crashed));
 
     html! {
-        <svg
-            width={width.to_string()}
-            height={height.to_string()}
-            class="diagram"
-            role="img"
-            aria-label={label}
-            viewBox={format!("{} 0 {width} {height}", middle - width / 2)}
-        >
-            { wires(&vm, config) }
-            { ana(vm.ends[0]) }
-            { blocks(&vm, config) }
-            <g class="outcome">
-                { spaced_text("up", (middle, height - 2 * font_size), font_size * 3 / 2, result) }
-                { spaced_text("down", (middle, height - font_size / 2), font_size, detail) }
-            </g>
+        <svg class={CLASS} role="img" aria-label={label} width={coord(width)} height={coord(height)}
+            viewBox={view_box(layout.size)}>
+            { ledger(&layout, config, stages.as_ref(), reveal) }
+            { diagram(&layout, labels, &unmarked) }
+            { ana(&layout, is_up) }
+            { words("own", (width / 2.0, height - RESULT_HEIGHT / 2.0 - 2.0), font_size, result) }
         </svg>
+    }
+}
+
+/// States the result: `99.8 %, down 17 h 31 min a year`.
+fn result_line(config: &AvailabilityConfig, system: Probability) -> String {
+    let percent = figures::percent(config, system);
+    match config.mission {
+        Some(time) => format!("{percent} reliability at {}", in_hours(hours(time))),
+        None if system.down <= 0.0 => format!("{percent}, never down"),
+        None => format!("{percent}, down {} {}", figures::downtime(config, system), figures::period(config)),
     }
 }
 
 /// Renders the diagram alone, for a sheet of Solve.
 pub fn sheet_picture(config: &AvailabilityConfig, figure: &Figure) -> Html {
-    const MARGIN: i32 = 6;
-    let vm =
-        view_model(&config.diagram, if figure.is_narrow { NARROW } else { WIDE }, Replicas::Chained, &causes(config));
-    let view_box = [-MARGIN, -MARGIN, vm.width + 2 * MARGIN, vm.height + 2 * MARGIN];
-    framed(
-        figure,
-        "diagram",
-        view_box,
-        describe_diagram(config),
-        html! { <>{ wires(&vm, config) }{ blocks(&vm, config) }</> },
-    )
-}
-
-fn blocks(vm: &ViewModel, config: &AvailabilityConfig) -> Html {
-    html! {
-        <>
-            <g>{ for vm.blocks.iter().chain(&vm.copies).map(|block| block_with_header(block, vm, config)) }</g>
-            { cause_boxes(vm) }
-            <g>{ for vm.folds.iter().map(|(centre, n)| fold(*centre, *n)) }</g>
-        </>
-    }
-}
-
-/// Renders Ana before the terminal at `(x, y)`.
-fn ana((x, y): (i32, i32)) -> Html {
-    html! {
-        <g class="people-picture">
-            { avatar(0, [x - 30, y - 4], "0.55", Expression::Calm) }
-            { spaced_text("", (x - 30, y + 36), 15, "Ana".to_owned()) }
-        </g>
-    }
-}
-
-/// Renders a block. A redundant group has its arrangement written above it.
-fn block_with_header(block: &BlockBox, vm: &ViewModel, config: &AvailabilityConfig) -> Html {
-    let is_redundant =
-        |it: &&Block| !matches!(it, Block::Component(_) | Block::Series(_)) && vm.n_chained(it).is_none();
-    let header = config.diagram.block(&block.path).filter(is_redundant).map(|group| {
-        let is_counted = matches!(group, Block::Replicas { .. }) && config.diagram.as_standby(group).is_none();
-        let words = strings::arrangement(config, group) + if is_counted { " needed" } else { "" };
-        spaced_text("label", (block.centre().0, block.y + 13), 14, words)
-    });
-    html! { <g>{ block_shape(block, vm, config) }{ for header }</g> }
-}
-
-/// Renders the ellipsis that stands for `n` stages of a chain.
-fn fold((x, y): (i32, i32), n: usize) -> Html {
-    html! {
-        <>
-            { spaced_text("name", (x, y - 14), 15, format!("{n} more")) }
-            { spaced_text("name", (x, y + 2), 30, "…".to_owned()) }
-        </>
-    }
+    let layout = Layout::new(config, &Room::bare((room(figure).into(), 340.0), AllNeeded::Chain));
+    let view_box = [0, 0, layout.size.0 as i32, layout.size.1 as i32];
+    let drawn = diagram(&layout, Labels { weak_points: false, ..Labels::ALL }, &unmarked);
+    framed(figure, CLASS, view_box, describe_diagram(config), drawn)
 }

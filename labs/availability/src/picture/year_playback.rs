@@ -10,6 +10,7 @@ use faultline_platform::query_values::parse_seed;
 use faultline_viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};
 use yew::prelude::*;
 
+use crate::builder::editor::Press;
 use crate::run::AvailabilityRun;
 use crate::settings::AvailabilityConfig;
 use crate::view::context::EditorContext;
@@ -138,12 +139,15 @@ pub fn downtime_until(year: &Simulation, at: Tick) -> Tick {
 }
 
 /// The playback of the year on a page, and the student's control of it.
+#[derive(Clone)]
 pub struct YearPlayer {
     /// Empty unless the open exercise plays the year, or the student has asked for it.
     pub playback: Rc<YearPlayback>,
     pub playhead: Playhead,
-    /// Whether the student has asked for the year on screen, and has neither changed nor selected anything since.
+    /// Whether the student has asked for the year on screen, and has changed nothing since.
     pub is_requested: bool,
+    /// Plays this year, pauses it or resumes it.
+    pub on_play: Callback<()>,
     /// Simulates the next year, and plays it.
     pub on_next_year: Callback<()>,
 }
@@ -153,8 +157,7 @@ pub struct YearPlayer {
 pub fn use_year_player(context: &EditorContext, run: &AvailabilityRun) -> YearPlayer {
     let session = &context.session;
     let requested = use_state(|| None);
-    let is_requested =
-        requested.as_ref() == Some(&session.config) && context.selection.is_none() && !session.mode().is_scripted();
+    let is_requested = requested.as_ref() == Some(&session.config) && !session.mode().is_scripted();
 
     let is_in_step = session.mode().has_view(ViewOption::PlayYear);
     let playback = use_memo((session.config.clone(), is_in_step, is_requested), |_| match &run.first_year {
@@ -172,25 +175,34 @@ pub fn use_year_player(context: &EditorContext, run: &AvailabilityRun) -> YearPl
     } else {
         playhead
     };
-    let on_next_year = next_year_handler(context.clone(), requested.setter(), playhead.clone());
-    YearPlayer { playback, playhead, is_requested, on_next_year }
+
+    let request = request_handler(context.clone(), requested.setter(), playhead.clone());
+    let config = session.config.clone();
+    let on_next_year = request.reform(move |()| {
+        // The largest seed is followed by the smallest.
+        let seed = parse_seed(&(config.seed + 1).to_string()).unwrap_or_default();
+        AvailabilityConfig { seed, trace: None, ..config.clone() }
+    });
+
+    let (config, paused) = (session.config.clone(), playhead.clone());
+    let is_under_way = is_requested && playback.time_of_year(playhead.at).is_some();
+    let on_play = Callback::from(move |()| if is_under_way { paused.toggle() } else { request.emit(config.clone()) });
+    YearPlayer { playback, playhead, is_requested, on_play, on_next_year }
 }
 
-fn next_year_handler(
+/// Returns the handler that shows a scene, and plays its year.
+fn request_handler(
     context: EditorContext,
     requested: UseStateSetter<Option<AvailabilityConfig>>,
     playhead: Playhead,
-) -> Callback<()> {
-    Callback::from(move |()| {
-        let config = &context.session.config;
-        // The largest seed is followed by the smallest.
-        let seed = parse_seed(&(config.seed + 1).to_string()).unwrap_or_default();
-        let next = AvailabilityConfig { seed, trace: None, ..config.clone() };
-
-        // On a phone, the year needs the room of a selected block's tools.
-        context.on_select.emit(None);
-        context.session.edit(next.clone());
-        requested.set(Some(next));
+) -> Callback<AvailabilityConfig> {
+    Callback::from(move |scene: AvailabilityConfig| {
+        // A component's tools would cover the picture.
+        context.press(Press::Select(context.editor.state.selection.clone()));
+        if scene != context.session.config {
+            context.session.edit(scene.clone());
+        }
+        requested.set(Some(scene));
         playhead.request_segment(WHOLE_YEAR);
     })
 }

@@ -1,41 +1,39 @@
-//! The history strip under the picture: one simulated year, with a row for each component and one for the system.
+//! One simulated year: the strip under the picture with its lanes of outages, and the clock that plays it.
 
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::reliability::block_diagram::{Diagram, Name};
+use faultline_model::reliability::block_diagram::{Block, Name};
 use faultline_model::reliability::outages::{OutageTimeline, Simulation};
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::ViewOption;
-use faultline_platform::format::pluralise;
+use faultline_platform::format::{pluralise, pluralise_large, two_unit_duration};
 use faultline_platform::local_date::MONTHS;
-use faultline_ui::term::with_terms;
+use faultline_ui::icon::{self, icon};
 use faultline_ui::widgets::{dynamic_text, hint};
-use faultline_viz::shapes::{path, spaced_text};
+use faultline_viz::shapes::{coord, path, rounded_rect, view_box};
 use yew::prelude::*;
 
-use super::nines_scale::story_scale;
+use super::draw::words;
+use super::text_fit::shortened;
 use super::year_playback::YearPlayer;
 use crate::run::AvailabilityRun;
+use crate::run::stages::stage_name;
 use crate::settings::AvailabilityConfig;
 use crate::strings;
 use crate::view::context::EditorContext;
 
-/// Further components appear only in the "This run" tab.
-const ROWS_MAX: usize = 8;
-const HEADER: i32 = 20;
-const BAR_WIDTH_MIN: i32 = 2;
+const STRIP_WIDTH: f64 = 820.0;
+const HEADER: f64 = 18.0;
+const LANE_PITCH: f64 = 17.0;
+const LANE_HEIGHT: f64 = 13.0;
+const FONT_SIZE: f64 = 13.0;
+/// The narrowest bar, which keeps an outage of seconds visible.
+const BAR_MIN: f64 = 1.5;
 
-/// Renders the strip. While the year is being played, it shows the part up to `playing_at`.
-pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
-    let chart = if context.session.mode().has_view(ViewOption::Nines) {
-        story_scale(run, context.is_narrow)
-    } else {
-        match &run.first_year {
-            Ok(year) => year_chart(context, year, playing_at),
-            Err(error) => hint(strings::refusal(&error.to_string())),
-        }
-    };
-    html! { <div class="year year-chart">{ chart }</div> }
+/// A row of the chart, with the outages of everything that it stands for.
+pub struct Lane<'a> {
+    pub name: String,
+    pub timelines: Vec<&'a OutageTimeline>,
 }
 
 /// Returns what the year's words call the whole system. Only the story's is a shop.
@@ -43,49 +41,154 @@ pub fn year_subject(context: &EditorContext) -> &'static str {
     if context.session.mode().has_view(ViewOption::PlayYear) { "the shop" } else { strings::THE_SYSTEM }
 }
 
-fn year_chart(context: &EditorContext, year: &Simulation, playing_at: Option<Tick>) -> Html {
+/// Renders the strip. While the year is being played, it shows the part up to `playing_at`.
+pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
     let mode = context.session.mode();
-    let mut rows = rows(&context.session.config.diagram, year);
-    rows.push(YearRow { name: year_subject(context).to_owned(), lanes: vec![&year.system] });
-
-    let until = if mode.is_asking() { Some(Tick::ZERO) } else { playing_at };
-    let label = if until.is_none() { strings::year_label(year) } else { strings::YEAR.to_owned() };
-    chart(&rows, label, until, context.is_narrow)
+    let chart = match &run.first_year {
+        Ok(year) => {
+            // The story is about the times at which two parts are down together.
+            let has_pair = mode.is_scripted() && year.instances.len() == 2;
+            let mut lanes = if has_pair { instance_lanes(year) } else { vec![selection_lane(context, year)] };
+            lanes.push(Lane { name: year_subject(context).to_owned(), timelines: vec![&year.system] });
+            year_chart(year, &lanes, STRIP_WIDTH, if mode.is_asking() { Some(Tick::ZERO) } else { playing_at })
+        }
+        Err(error) => hint(strings::refusal(&error.to_string())),
+    };
+    html! { <div class="year">{ chart }</div> }
 }
 
-/// Renders this year's outages, and the button that simulates another year or skips the one that is playing.
-pub fn year_clock(context: &EditorContext, run: &AvailabilityRun, player: &YearPlayer) -> Html {
-    let tally =
-        year_tally(run.first_year.as_ref().ok().map(|year| &year.system)) + &repair_note(&context.session.config);
+pub fn instance_lanes(year: &Simulation) -> Vec<Lane<'_>> {
+    year.instances.iter().map(|it| Lane { name: strings::instance_label(&it.id), timelines: vec![it] }).collect()
+}
 
-    let playhead = player.playhead.clone();
-    let (name, onclick) = if playhead.is_playing {
-        ("Skip to the year’s end", Callback::from(move |_| playhead.seek(playhead.end)))
-    } else {
-        ("Simulate another year", player.on_next_year.reform(|_| ()))
+fn selection_lane<'a>(context: &EditorContext, year: &'a Simulation) -> Lane<'a> {
+    let diagram = &context.session.config.diagram;
+    let name = match context.selected() {
+        Some(Block::Component(name)) => strings::component_label(name),
+        Some(group) => format!("any {}", stage_name(group)),
+        None => "any component".to_owned(),
     };
+
+    let names = context.selected().unwrap_or(diagram.root()).drawn_components();
+    let selected = diagram.instances().into_iter().zip(&year.instances).filter(|(it, _)| names.contains(&it.name));
+    Lane { name, timelines: selected.map(|(_, timeline)| timeline).collect() }
+}
+
+/// Where the year lies in the chart, and how much of it has passed.
+struct Axis {
+    left: f64,
+    length: f64,
+    until: Option<Tick>,
+}
+
+impl Axis {
+    fn x(&self, at: Tick) -> f64 {
+        self.left + self.length * at.0 as f64 / Tick::YEAR.0 as f64
+    }
+
+    /// Draws a lane, with the number of its outages if there is room for that.
+    fn lane(&self, lane: &Lane, top: f64, [class, noun]: [&'static str; 2], has_count: bool) -> Html {
+        let y = top + LANE_HEIGHT / 2.0;
+        let (name, size) = shortened(&lane.name, self.left - 14.0, FONT_SIZE);
+        let all = lane.timelines.iter().flat_map(|timeline| &timeline.down);
+        let shown: Vec<&(Tick, Tick)> = all.filter(|(from, _)| self.until.is_none_or(|until| *from < until)).collect();
+
+        let bar = |(from, to): &&(Tick, Tick)| {
+            let width = coord((self.x(*to) - self.x(*from)).max(BAR_MIN));
+            format!("M{} {}h{width}v{LANE_HEIGHT}h-{width}z", coord(self.x(*from)), coord(top))
+        };
+        // Only the first outages are stored, and drawing those would suggest that the rest of the year had none.
+        let is_complete = lane.timelines.iter().all(|timeline| timeline.n_omitted() == 0) || self.until.is_some();
+        let bars = if is_complete {
+            path(class, shown.iter().map(bar).collect())
+        } else {
+            words("soft start", (self.left + 6.0, y), size, "too many to draw")
+        };
+
+        let n_all = lane.timelines.iter().map(|timeline| timeline.n_outages).sum();
+        let count = pluralise_large(if is_complete { shown.len() as u64 } else { n_all }, noun);
+        let has_count = has_count && self.until != Some(Tick::ZERO);
+        html! {
+            <g>
+                { words("start", (8.0, y), size, name) }
+                { rounded_rect("lane", (self.left, top), (self.length, LANE_HEIGHT), 2) }
+                <g>{ bars }</g>
+                { for has_count.then(|| words("soft start", (self.left + self.length + 8.0, y), FONT_SIZE, count)) }
+            </g>
+        }
+    }
+}
+
+/// Draws the lanes, of which the last is the system's. `until` hides the rest of the year.
+pub fn year_chart(year: &Simulation, lanes: &[Lane], width: f64, until: Option<Tick>) -> Html {
+    let is_roomy = width > 500.0;
+    let [left, right] = if is_roomy { [108.0, 96.0] } else { [88.0, 4.0] };
+    let axis = Axis { left, length: width - left - right, until };
+    let height = HEADER + LANE_PITCH * lanes.len() as f64;
+
+    let lane = |(nth, lane): (usize, &Lane)| {
+        let kind = if nth + 1 == lanes.len() { ["outages", "outage"] } else { ["failures", "failure"] };
+        axis.lane(lane, HEADER + LANE_PITCH * nth as f64, kind, is_roomy)
+    };
+    let month = |(nth, name): (u8, &'static str)| {
+        let x = left + axis.length * f64::from(nth) / 12.0 + 2.0;
+        words("soft start", (x, HEADER / 2.0), FONT_SIZE, if axis.length > 400.0 { name } else { &name[..1] })
+    };
+    let today = until.map(|at| format!("M{} {HEADER}V{}", coord(axis.x(at)), coord(height))).unwrap_or_default();
+    let label = if until.is_none() { strings::year_label(year) } else { strings::YEAR.to_owned() };
 
     html! {
-        <Lockable setting="seed">
-            <div class="year year-clock">
-                <button type="button" class="flat" {onclick}>{ dynamic_text(name) }</button>
-                <p class="if-roomy">{ with_terms(&tally) }</p>
-            </div>
-        </Lockable>
+        <svg class="people-picture year-chart" role="img" aria-label={label} viewBox={view_box((width, height))}>
+            <g>{ for (0..).zip(MONTHS).map(month) }</g>
+            <g>{ for lanes.iter().enumerate().map(lane) }</g>
+            { path("today", today) }
+        </svg>
     }
 }
 
-/// Counts the system's outages in the simulated year, unless they are hidden.
-fn year_tally(system: Option<&OutageTimeline>) -> String {
-    let Some(system) = system else {
-        return "One simulated year".to_owned();
-    };
-    if system.n_outages == 0 {
-        return "One simulated year: no outages".to_owned();
+/// Renders the buttons that play this year or another, and what has happened in it up to `playing_at`.
+pub fn year_clock(
+    context: &EditorContext,
+    run: &AvailabilityRun,
+    player: &YearPlayer,
+    playing_at: Option<Tick>,
+) -> Html {
+    let is_playing = player.playhead.is_playing;
+    let (name, path) = if is_playing { ("Pause the year", icon::PAUSE) } else { ("Play a simulated year", icon::PLAY) };
+    let system = run.first_year.as_ref().ok().map(|year| &year.system);
+    let [short, long] = system.map(|it| year_tally(&context.session.config, it, playing_at)).unwrap_or_default();
+
+    html! {
+        <div class="year year-clock">
+            <div class="timeline">
+                <button type="button" class="play" aria-label={name} title={name} onclick={player.on_play.reform(|_| ())}
+                    data-playback={playing_at.map(|_| player.playhead.state_name())}>{ icon(path) }</button>
+            </div>
+            <Lockable setting="seed">
+                <button type="button" class="flat if-roomy" onclick={player.on_next_year.reform(|_| ())}>{ "Another year" }</button>
+            </Lockable>
+            <p class="short">{ dynamic_text(short) }</p>
+            <p class="if-roomy">{ dynamic_text(long) }</p>
+        </div>
     }
-    let outages = pluralise(system.n_outages as usize, "outage").replace(' ', "\u{a0}");
-    let omitted = if system.n_omitted() > 0 { ", too many to draw" } else { "" };
-    format!("One simulated year: [{outages}](term:downtime){omitted}")
+}
+
+/// Sums up the year so far, for a small frame and for a large one.
+fn year_tally(config: &AvailabilityConfig, system: &OutageTimeline, playing_at: Option<Tick>) -> [String; 2] {
+    if let Some(at) = playing_at {
+        let month = MONTHS[(at.0 / (Tick::YEAR.0 / 12)).min(11) as usize];
+        let n_outages = system.down.iter().filter(|(from, _)| *from <= at).count();
+        return [(); 2].map(|()| format!("{month} · {}", pluralise(n_outages, "outage")));
+    }
+
+    let outcome = match system.down_total {
+        Tick::ZERO => "never down".to_owned(),
+        downtime => format!("down for {}", two_unit_duration(downtime)),
+    };
+    [
+        format!("One year: {}", pluralise_large(system.n_outages, "outage")),
+        format!("One simulated year: {outcome}{}", repair_note(config)),
+    ]
 }
 
 /// Gives the time to repair, on which the number of outages depends, if all components share the default one.
@@ -99,158 +202,5 @@ fn repair_note(config: &AvailabilityConfig) -> String {
         String::new()
     } else {
         format!(" (MTTR\u{a0}{})", config.mttr)
-    }
-}
-
-struct YearRow<'a> {
-    name: String,
-    /// The outages of each of its lanes.
-    lanes: Vec<&'a OutageTimeline>,
-}
-
-/// Returns a row for each instance or, if those are too many, one for all replicas of each component.
-fn rows<'a>(diagram: &Diagram, year: &'a Simulation) -> Vec<YearRow<'a>> {
-    if year.instances.len() <= ROWS_MAX {
-        let row = |instance: &'a OutageTimeline| YearRow {
-            name: strings::instance_label(&instance.id),
-            lanes: vec![instance],
-        };
-        return year.instances.iter().map(row).collect();
-    }
-
-    let instances = diagram.instances();
-    let rows = diagram.names().into_iter().take(ROWS_MAX).map(|name| {
-        let replicas = instances.iter().zip(&year.instances).filter(|(instance, _)| instance.name == name);
-        YearRow { name: strings::component_label(&name), lanes: replicas.map(|(_, timeline)| timeline).collect() }
-    });
-    rows.collect()
-}
-
-/// Draws the rows, of which the last is the system's.
-fn chart(rows: &[YearRow], label: String, playing_at: Option<Tick>, is_narrow: bool) -> Html {
-    let mut chart = YearChart::new(rows.len(), playing_at.unwrap_or(Tick::YEAR), is_narrow);
-    for (nth, row) in rows.iter().enumerate() {
-        let top = HEADER + chart.row_height * nth as i32;
-        let is_system = nth + 1 == rows.len();
-        chart.add_labels(row, top);
-        chart.add_outages(row, top, is_system);
-    }
-    chart.add_months(is_narrow);
-
-    let today = playing_at.map(|at| format!("M{} 0V{}", chart.x(at), chart.height)).unwrap_or_default();
-    let layers = [
-        path("grid", chart.grid),
-        path("component", chart.component_outages),
-        path("system", chart.system_outages),
-        path("omitted", chart.omitted),
-    ];
-    html! {
-        <svg role="img" aria-label={label} viewBox={format!("0 0 {} {}", chart.width, chart.height)}>
-            { for layers }
-            { path("today", today) }
-            <g>{ for chart.labels }</g>
-        </svg>
-    }
-}
-
-/// The sizes of the chart, and the path data and labels that have been drawn so far.
-#[derive(Default)]
-struct YearChart {
-    width: i32,
-    height: i32,
-    names_width: i32,
-    row_height: i32,
-    font_size: i32,
-    /// Outages that begin at this time or later are not drawn.
-    until: Tick,
-    grid: String,
-    component_outages: String,
-    system_outages: String,
-    /// The stretches with more outages than the model stores.
-    omitted: String,
-    labels: Vec<Html>,
-}
-
-impl YearChart {
-    fn new(n_rows: usize, until: Tick, is_narrow: bool) -> YearChart {
-        let row_height = match (is_narrow, n_rows > 3) {
-            (true, true) => 15,
-            (false, false) => 25,
-            _ => 19,
-        };
-        let height = HEADER + row_height * n_rows as i32;
-        let names_width = if is_narrow { 88 } else { 112 };
-
-        YearChart {
-            width: if is_narrow { 390 } else { 856 },
-            height,
-            names_width,
-            row_height,
-            font_size: if is_narrow { 13 } else { 15 },
-            until,
-            grid: format!("M{names_width} 0V{height}"),
-            ..YearChart::default()
-        }
-    }
-
-    fn year_width(&self) -> i32 {
-        self.width - self.names_width - 16
-    }
-
-    fn x(&self, at: Tick) -> i32 {
-        self.names_width + 6 + (at.0 / (Tick::YEAR.0 / self.year_width() as u64)) as i32
-    }
-
-    /// Adds a row's upper line and name, and the number of its outages if they are too many to draw.
-    fn add_labels(&mut self, row: &YearRow, top: i32) {
-        let size = self.font_size;
-        let baseline = top + (self.row_height + size - 5) / 2;
-        self.grid += &format!("M0 {top}H{}", self.width);
-        self.labels.push(spaced_text("", (size - 5, baseline), size, strings::shorten(&row.name, 13)));
-
-        if let [only] = row.lanes[..]
-            && self.until == Tick::YEAR
-            && only.n_omitted() > 0
-        {
-            let count = strings::too_many_to_draw(only);
-            self.labels.push(spaced_text("count", (self.names_width + 12, baseline), size, count));
-        }
-    }
-
-    fn add_outages(&mut self, row: &YearRow, top: i32, is_system: bool) {
-        let until = self.until;
-        let n_lanes = row.lanes.len() as i32;
-        let inner_height = self.row_height - 4;
-
-        for (lane, timeline) in (0..).zip(&row.lanes) {
-            let y = top + 2 + inner_height * lane / n_lanes;
-            let height = (inner_height / n_lanes).max(1);
-            if timeline.n_omitted() == 0 {
-                for (from, to) in timeline.down.iter().filter(|(from, _)| *from < until) {
-                    let bar = self.bar(*from, *to, y, height);
-                    let layer = if is_system { &mut self.system_outages } else { &mut self.component_outages };
-                    layer.push_str(&bar);
-                }
-            } else if until > Tick::ZERO {
-                // Thousands of short outages would merge into what looks like one long one.
-                let bar = self.bar(Tick::ZERO, until, y, height);
-                self.omitted.push_str(&bar);
-            }
-        }
-    }
-
-    /// Returns the path data of a bar between two times of the year.
-    fn bar(&self, from: Tick, to: Tick, y: i32, height: i32) -> String {
-        let left = self.x(from);
-        let right = self.x(to).max(left + BAR_WIDTH_MIN);
-        format!("M{left} {y}H{right}v{height}H{left}z")
-    }
-
-    fn add_months(&mut self, is_narrow: bool) {
-        for (nth, month) in (0..).zip(MONTHS) {
-            let name = if is_narrow { &month[..1] } else { month };
-            let x = self.x(Tick::ZERO) + self.year_width() * nth / 12;
-            self.labels.push(spaced_text("", (x, 15), self.font_size, name.to_owned()));
-        }
     }
 }

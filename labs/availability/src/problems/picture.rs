@@ -2,18 +2,17 @@
 
 use faultline_lab_kit::problem::Figure;
 use faultline_model::protocols::quorum_system::members;
-use faultline_model::reliability::block_diagram::{Block, BlockPath};
-use faultline_viz::shapes::spaced_text;
+use faultline_model::reliability::block_diagram::BlockPath;
+use faultline_viz::shapes::{Rect, centred_rect, view_box};
 use yew::prelude::*;
 
-use crate::picture::description::{describe_diagram, listed};
-use crate::picture::draw::{block_shape, replica_id, wires};
-use crate::picture::view_model::{BlockBox, Metrics, Replicas, ViewModel, view_model};
+use crate::picture::description::describe_diagram;
+use crate::picture::draw::{Labels, diagram, grown};
+use crate::picture::layout::{Layout, Room};
+use crate::picture::static_view::CLASS;
+use crate::picture::tree::{AllNeeded, Part};
 use crate::settings::AvailabilityConfig;
-use crate::strings;
-
-const WIDE: Metrics = Metrics { component: [140, 56], gap: 56, header: 26, lead: 24, font_size: 19 };
-const NARROW: Metrics = Metrics { component: [84, 42], gap: 16, header: 22, lead: 10, font_size: 16 };
+use crate::strings::join_names;
 
 /// Renders the diagram, with the block at `lit` marked. Once its part is done, the picked set has crashed.
 pub fn picture(config: &AvailabilityConfig, lit: Option<&BlockPath>, figure: &Figure) -> Html {
@@ -22,66 +21,41 @@ pub fn picture(config: &AvailabilityConfig, lit: Option<&BlockPath>, figure: &Fi
     let crashed = members(down).map(|nth| ids[usize::from(nth)].clone()).collect();
     let config = &AvailabilityConfig { crashed, ..config.clone() };
 
-    let vm = view_model(&config.diagram, if figure.is_narrow { NARROW } else { WIDE }, Replicas::Unfolded, &[]);
-    let width = vm.width.max(if figure.is_narrow { 390 } else { 820 });
-    let view_box = format!("{} -6 {width} {}", (vm.width - width) / 2, vm.height + 12);
+    let size = if figure.is_narrow { (360.0, 260.0) } else { (820.0, 320.0) };
+    let layout = Layout::new(config, &Room::bare(size, AllNeeded::Group));
 
     let mut label = describe_diagram(config);
     if let Some(marked) = lit.and_then(|path| config.diagram.block(path)) {
-        label += &format!(" The marked block has {}.", listed(&marked.drawn_components()));
+        label += &format!(" The marked block has {}.", join_names(&marked.drawn_components()));
     }
 
-    let diagram = ProblemDiagram { config, vm: &vm, ids: &ids, lit, figure };
+    let marked = lit.and_then(|path| bounds(&layout, path)).map(|it| centred_rect("in-question", grown(it, 4.0), 6.0));
+    let pickable = |part: &Part, drawn: Html| {
+        let nth = ids.iter().position(|id| *id == part.at.id());
+        let onclick =
+            figure.on_press.as_ref().zip(nth).map(|(on_press, nth)| on_press.reform(move |_: MouseEvent| nth));
+        let is_picked = onclick.is_some() && nth.is_some_and(|nth| figure.picked >> nth & 1 == 1);
+        html! { <g class={classes!(is_picked.then_some("picked"), onclick.as_ref().map(|_| "invited"))} {onclick}>{ drawn }</g> }
+    };
+
     html! {
-        <svg class="diagram" role="img" aria-label={label} viewBox={view_box}>
-            { wires(&vm, config) }
-            { for vm.blocks.iter().chain(&vm.copies).map(|block| diagram.block(block)) }
+        <svg class={CLASS} role="img" aria-label={label} viewBox={view_box(layout.size)}>
+            <g>{ for marked }</g>
+            { diagram(&layout, Labels::GIVEN, &pickable) }
         </svg>
     }
 }
 
-/// What the blocks are drawn from.
-struct ProblemDiagram<'a> {
-    config: &'a AvailabilityConfig,
-    vm: &'a ViewModel,
-    /// The ids of the instances, in the order of the bits of a picked set.
-    ids: &'a [String],
-    lit: Option<&'a BlockPath>,
-    figure: &'a Figure,
-}
-
-impl ProblemDiagram<'_> {
-    fn block(&self, block: &BlockBox) -> Html {
-        let Figure { on_press, picked, .. } = self.figure;
-        let nth = self.instance_index(block);
-        let onclick = on_press.as_ref().zip(nth).map(|(on_press, nth)| on_press.reform(move |_: MouseEvent| nth));
-
-        let can_pick = onclick.is_some();
-        let is_picked = can_pick && nth.is_some_and(|nth| picked >> nth & 1 == 1);
-        let is_further_replica = block.replica_wires.is_some() && block.position != 1;
-        let is_in_question = self.lit == Some(&block.path) && !is_further_replica;
-        let class = classes!(
-            is_picked.then_some("picked"),
-            can_pick.then_some("invited"),
-            is_in_question.then_some("in-question")
-        );
-
-        html! { <g {class} {onclick}>{ block_shape(block, self.vm, self.config) }{ for self.header(block) }</g> }
+/// Returns the rectangle around a block. Of a replicated component, that is its first replica.
+fn bounds(layout: &Layout, path: &BlockPath) -> Option<Rect> {
+    if let Some((_, place)) = layout.parts.iter().find(|(part, _)| part.at.path == *path) {
+        return Some(*place);
     }
 
-    /// Returns the index of the instance that a box stands for, if it stands for one.
-    fn instance_index(&self, block: &BlockBox) -> Option<usize> {
-        let Block::Component(name) = self.config.diagram.block(&block.path)? else { return None };
-        let id = replica_id(block, self.config).unwrap_or_else(|| name.to_string());
-        self.ids.iter().position(|other| *other == id)
-    }
-
-    /// Writes a group's arrangement above it, unless it is a plain series or parallel group.
-    fn header(&self, block: &BlockBox) -> Option<Html> {
-        let group = self.config.diagram.block(&block.path)?;
-        if matches!(group, Block::Component(_) | Block::Series(_) | Block::Parallel(_)) {
-            return None;
-        }
-        Some(spaced_text("label", (block.centre().0, block.y + 13), 16, strings::arrangement(self.config, group)))
-    }
+    let inside = layout.parts.iter().filter(|(part, _)| part.at.path.0.starts_with(&path.0));
+    inside.map(|(_, place)| *place).reduce(|one, other| {
+        let (left, right) = (one.left().min(other.left()), one.right().max(other.right()));
+        let (top, bottom) = (one.top().min(other.top()), one.bottom().max(other.bottom()));
+        Rect::new((left.midpoint(right), top.midpoint(bottom)), (right - left, bottom - top))
+    })
 }

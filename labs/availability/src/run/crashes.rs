@@ -1,7 +1,6 @@
 //! The components that the user has crashed, and what still works without them. Pure.
 
-use faultline_model::reliability::block_diagram::bridge::{MEMBER_STEPS, PATH_SETS};
-use faultline_model::reliability::block_diagram::{Block, BlockKind, BlockPath, Diagram, Name};
+use faultline_model::reliability::block_diagram::{Block, Diagram, Name};
 
 use super::working::k_of_n;
 use crate::settings::AvailabilityConfig;
@@ -11,28 +10,8 @@ pub fn survives(diagram: &Diagram, crashed: &[String]) -> bool {
     is_up(diagram.root(), "", crashed)
 }
 
-/// Returns whether requests pass through the block at `path`: the block and all groups around it are up.
-pub fn carries_requests(config: &AvailabilityConfig, path: &BlockPath) -> bool {
-    let mut block = config.diagram.root();
-    let mut steps = path.0.iter();
-    while is_up(block, "", &config.crashed) {
-        if let Some((members, nth)) = block.as_bridge().zip(MEMBER_STEPS.iter().position(|it| it == steps.as_slice())) {
-            let works = |i: &usize| config.crashed.iter().all(|id| id != members[*i].as_str());
-            return PATH_SETS.iter().any(|set| set.contains(&nth) && set.iter().all(works));
-        }
-
-        // One drawing stands for all replicas.
-        if block.kind() == BlockKind::Replicas {
-            return true;
-        }
-        let Some(step) = steps.next() else { return true };
-        block = &block.children()[usize::from(*step)];
-    }
-    false
-}
-
 /// Evaluates a block. `suffix` is the replica number in the ids of its instances, such as `#2.1`.
-fn is_up(block: &Block, suffix: &str, crashed: &[String]) -> bool {
+pub fn is_up(block: &Block, suffix: &str, crashed: &[String]) -> bool {
     let (k, n) = k_of_n(block);
     let is_member_up = |i: &usize| match block {
         Block::Component(name) => !crashed.iter().any(|id| id.strip_prefix(name.as_str()) == Some(suffix)),
@@ -58,35 +37,18 @@ pub fn crash_or_restart(config: &mut AvailabilityConfig, name: &Name) {
     }
 }
 
-/// Returns how many of a component's instances are down, and how many it has.
-pub fn n_crashed(config: &AvailabilityConfig, name: &Name) -> (usize, usize) {
-    if config.crashed.is_empty() {
-        return (0, 1);
-    }
-    let ids = instance_ids(&config.diagram, name);
-    (ids.iter().filter(|id| config.crashed.contains(id)).count(), ids.len())
-}
-
-/// Returns whether the crash of one instance of a component brings the system down.
-pub fn is_single_point_of_failure(diagram: &Diagram, name: &Name) -> bool {
-    !survives(diagram, &instance_ids(diagram, name)[..1])
+/// Returns the components of which one crashed instance brings the system down.
+pub fn single_points_of_failure(diagram: &Diagram) -> Vec<Name> {
+    let mut instances = diagram.instances();
+    instances.retain(|instance| !survives(diagram, std::slice::from_ref(&instance.id)));
+    diagram.names().into_iter().filter(|name| instances.iter().any(|instance| instance.name == *name)).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab_kit::page_state::scene;
     use faultline_platform::query_values::parse_builtin;
 
     use super::*;
-
-    #[test]
-    fn a_spare_takes_over_only_from_a_unit_that_was_running() {
-        let caption = |down: &str| {
-            crate::strings::caption(&scene::parse(&format!("d=standby 3 u mttf 9h&down={down}")), None, None)
-        };
-        assert!(caption("u#2,u#3").ends_with("the active unit, “u #1”, carries on."));
-        assert!(caption("u#1,u#3").contains("“u #2” leaves"));
-    }
 
     #[test]
     fn every_set_of_crashes_agrees_with_the_model() {
@@ -98,9 +60,7 @@ mod tests {
             let crashed: Vec<_> = (0..n).filter(|i| !is_up[*i]).map(|i| structure.instances[i].id.clone()).collect();
             assert_eq!(survives(&diagram, &crashed), structure.is_up(&is_up), "{crashed:?}");
         }
-        let names = diagram.names();
-        let single: Vec<_> = names.iter().filter(|name| is_single_point_of_failure(&diagram, name)).collect();
-        assert_eq!(single, [&parse_builtin::<Name>("db")]);
-        assert!(is_single_point_of_failure(&parse_builtin("3 of 3 a 99%"), &parse_builtin("a")));
+        assert_eq!(single_points_of_failure(&diagram), [parse_builtin("db")]);
+        assert_eq!(single_points_of_failure(&parse_builtin("3 of 3 a 99%")), [parse_builtin("a")]);
     }
 }

@@ -5,11 +5,12 @@ pub mod challenge;
 mod component_working;
 pub mod crashes;
 pub mod full_working;
+pub mod gain;
 pub mod mean_times;
 pub mod needed;
 pub mod numbers;
-pub mod redundancy_prompts;
 pub mod report;
+pub mod stages;
 pub mod working;
 
 use std::cell::OnceCell;

@@ -7,7 +7,7 @@ use faultline_model::reliability::outages::Simulation;
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Period;
 use faultline_platform::digits::{precise_percent, six_digits};
-use faultline_platform::format::{self, pluralise, significant};
+use faultline_platform::format::pluralise;
 use faultline_study::problem::Equation;
 
 use super::crashes::survives;
@@ -16,8 +16,8 @@ use super::mean_times::{FleetFailures, MeanHours};
 use super::needed::{ErrorBudget, Needed};
 use super::{AvailabilityRun, MissionRun, reference_component, shared_components};
 use crate::settings::AvailabilityConfig;
-use crate::strings;
-use crate::strings::{component_label, hidden_shortfall, interval, is_met, nines, target, weakest};
+use crate::strings::{component_label, hidden_shortfall, interval, is_met, target, weakest};
+use crate::{figures, strings};
 
 /// A named result: a line of the report, or a row of a table.
 pub struct Figure {
@@ -100,7 +100,7 @@ pub fn mission_figures(config: &AvailabilityConfig, mission: &MissionRun) -> Vec
     let crossover = mission.model.crossover(config.life(&reference_component(config, None)));
     let mut figures = vec![
         Figure::new("Mission time", hours_or_none(Some(mission.hours))),
-        Figure::new("Reliability", precise_percent(mission.reliability)),
+        Figure::new("Reliability", figures::percent(config, mission.reliability)),
         Figure::new("MTTF", hours_or_none(mission.mttf)),
         Figure::new("Crossover", hours_or_none(crossover)),
     ];
@@ -214,14 +214,14 @@ fn target_figure(config: &AvailabilityConfig, system: Probability) -> Figure {
 fn exact_lines(config: &AvailabilityConfig, exact: &Evaluation) -> Vec<String> {
     let system = exact.system;
     let mut lines = vec![
-        format!("Availability: {}", format::probability(system)),
-        format!("Unavailability: {}", significant(system.down)),
-        format!("Nines: {}", nines(system)),
+        format!("Availability: {}", figures::percent(config, system)),
+        format!("Unavailability: {}", figures::unavailability(config, system)),
+        format!("Nines: {}", figures::nines(config, system)),
     ];
-    lines.extend(
-        Period::ALL
-            .map(|period| format!("Downtime per {}: {}", period.word(), system.downtime_in(period, config.calendar))),
-    );
+    lines
+        .extend(Period::ALL.map(|period| {
+            format!("Downtime per {}: {}", period.word(), figures::downtime_per(config, system, period))
+        }));
     if let Some(first) = exact.components.iter().find(|component| component.gain_rank == 1 && component.gain > 0.0) {
         let gain = Probability::from_down(first.gain).downtime_in(Period::Year, config.calendar);
         let names: Vec<String> = weakest(exact).map(component_label).collect();

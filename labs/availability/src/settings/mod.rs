@@ -215,7 +215,7 @@ impl AvailabilityConfig {
         if self.beta.digits() > 0
             && let Some(other) = self.excludes_beta()
         {
-            return Err(format!("a common cause cannot be combined with {other}; set β to 0 under Settings first"));
+            return Err(format!("a common cause cannot be combined with {other}; set β to 0 first"));
         }
         Ok(())
     }
@@ -403,7 +403,7 @@ impl SettingValue<AvailabilityConfig> for BetaValue {
     }
 
     fn control(&self, _: &AvailabilityConfig) -> Control {
-        Control::Hidden
+        Control::Number(Quantity::Percent)
     }
 }
 

@@ -17,6 +17,7 @@ use super::{
     FIND_MISSION_CUTS, FIND_MTTF, FIND_RELIABILITY, FIND_REPLICAS, FIND_TIME, MONTH, NEED, PERIOD, RELIABILITY, REPAIR,
     SYSTEM, TARGET, TIME,
 };
+use crate::builder::editor::Press;
 use crate::picture::highlight::{Highlight, Highlights};
 use crate::run::full_working::probability_steps;
 use crate::run::mean_times::FleetFailures;
@@ -49,7 +50,7 @@ fn Working(WorkingProps { props: PlayProps { context, run, .. } }: &WorkingProps
     let own_context = context.clone();
     let on_select = Callback::from(move |nth: usize| {
         let panel = panels[nth];
-        own_context.on_select.emit(None);
+        own_context.press(Press::Select(None));
         own_context.session.update_view_state(move |config| config.panel = Some(panel));
     });
 

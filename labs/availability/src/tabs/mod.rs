@@ -2,6 +2,7 @@
 
 mod downtime_days;
 mod mission_theory;
+mod nines_scale;
 mod notation;
 mod panels;
 mod results;

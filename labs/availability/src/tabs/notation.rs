@@ -94,7 +94,7 @@ fn example(context: &EditorContext, text: &'static str, meaning: &'static str) -
     let onclick = Callback::from(move |_| {
         let mut next = context.session.config.clone();
         next.set_diagram(parse_builtin(text));
-        context.on_scene.emit(Ok((next, None)));
+        context.open(next, None);
         browser::scroll_to(STAGE_ID);
     });
     html! { <li><button type="button" {onclick}><code>{ text }</code></button>{ " " }{ meaning }</li> }

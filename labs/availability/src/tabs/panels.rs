@@ -1,7 +1,6 @@
 //! The tab panels: component importance, reliability versus availability, the table of nines, and the settings.
 
 use faultline_lab_kit::controls::fields;
-use faultline_lab_kit::controls::lockable::lockable;
 use faultline_model::reliability::availability::ComponentResult;
 use faultline_model::reliability::block_diagram::Name;
 use faultline_model::reliability::mtbf::{reliability, same_availability};
@@ -9,10 +8,7 @@ use faultline_model::statistics::probability::Probability;
 use faultline_model::units::calendar::Calendar;
 use faultline_model::units::tick::{Period, Tick};
 use faultline_platform::format::{self, join_words, pluralise, significant};
-use faultline_platform::query_values::parse_percent;
-use faultline_ui::slider::{Slider, slider};
 use faultline_ui::table::{Row, head, row, table, text};
-use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, panel, paragraph, placeholder};
 use yew::prelude::*;
 
@@ -88,29 +84,12 @@ fn own_repair_times(config: &AvailabilityConfig) -> Option<String> {
     (!own.is_empty()).then(|| format!("This does not apply to {names}, which {has}. Press a component to change it."))
 }
 
-/// Renders the β slider and the number of groups that it applies to.
+/// Renders the field for any β, and the number of groups that it applies to.
 fn beta_field(context: &EditorContext, n_groups: usize) -> Html {
     if let Some(other) = context.session.config.excludes_beta() {
         return hint(format!("A common cause β cannot be combined with {other}."));
     }
-    let beta = context.session.config.beta;
-    let on_slide = {
-        let context = context.clone();
-        Callback::from(move |(percent, undo_step): (i32, UndoStep)| {
-            if let Ok(beta) = parse_percent(&percent.to_string()) {
-                context.change(undo_step, move |config| config.beta = beta);
-            }
-        })
-    };
-    let value = beta.to_string();
-    let value_text = format!("{beta} %");
-    let beta = Slider { id: "beta", label: strings::BETA_LABEL, min: 0, max: 100, value, value_text };
-    html! {
-        <>
-            { lockable("beta", slider(beta, &context.session.drag, on_slide)) }
-            { hint(beta_hint(n_groups)) }
-        </>
-    }
+    html! { <>{ fields(&context.session, "inline", &["beta"]) }{ hint(beta_hint(n_groups)) }</> }
 }
 
 const BETA_HINT: &str = "Some failures hit all redundant components at once, such as a power cut, a bad release or an \
@@ -191,7 +170,9 @@ const NINES_HINT: &str =
 pub fn nines(run: &AvailabilityRun, calendar: Calendar) -> Html {
     let system = run.exact.as_ref().ok().map(|exact| exact.system);
     let with_nines = |n: u32| Probability::from_down(strings::ten_to_the_minus(n));
-    let is_system = |availability: Probability| system.is_some_and(|system| system.percent() == availability.percent());
+    let is_system = |availability: Probability| {
+        system.is_some_and(|system| system.reaches(availability) && availability.reaches(system))
+    };
 
     let mut rows: Vec<Row> =
         (1..=NINES_MAX).map(|n| nines_row(with_nines(n), n, is_system(with_nines(n)), calendar)).collect();

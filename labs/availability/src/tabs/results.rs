@@ -2,7 +2,6 @@
 
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Period;
-use faultline_platform::format;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{error_message, hint, panel, paragraph};
 use yew::prelude::*;
@@ -10,8 +9,9 @@ use yew::prelude::*;
 use super::downtime_days::DowntimeCalendar;
 use crate::run::report::{Figure, analysis_figures, mission_figures};
 use crate::run::{AvailabilityRun, shared_components};
-use crate::strings;
+use crate::settings::AvailabilityConfig;
 use crate::view::context::EditorContext;
+use crate::{figures, strings};
 
 const DOWNTIME: &str = "Expected downtime";
 
@@ -23,7 +23,7 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
             let system = exact.system;
             let row = |period| row(strings::per(period), vec![strings::downtime(system, period, calendar)]);
             vec![
-                paragraph(nines_sentence(system)),
+                paragraph(nines_sentence(&context.session.config, system)),
                 table(DOWNTIME, &head(&["Period", DOWNTIME]), Period::ALL.map(row).to_vec()),
                 hint(strings::year_convention(calendar)),
                 html! { <DowntimeCalendar {system} is_narrow={context.is_narrow} /> },
@@ -37,12 +37,12 @@ pub fn results(context: &EditorContext, run: &AvailabilityRun) -> Html {
 }
 
 /// Formats the result's number of nines.
-fn nines_sentence(probability: Probability) -> String {
+fn nines_sentence(config: &AvailabilityConfig, probability: Probability) -> String {
     if probability.down > 0.0 {
         format!(
             "An availability of {} is {} nines: −log₁₀ of the unavailability.",
-            format::probability(probability),
-            strings::nines(probability)
+            figures::percent(config, probability),
+            figures::nines(config, probability)
         )
     } else {
         "The system is never down.".to_owned()

@@ -16,20 +16,18 @@ use faultline_ui::widgets::{dynamic_text, placeholder};
 use yew::prelude::*;
 
 use super::AvailabilityTabProps;
-use crate::picture::nines_scale::nines_scale;
+use super::nines_scale::nines_scale;
+use crate::builder::edits::Addition;
 use crate::run::common_cause;
+use crate::run::stages::{TOLERANCE, stage_blocks, stage_name};
 use crate::run::working::{WorkingStep, dependence, k_of_n, steps};
 use crate::settings::AvailabilityConfig;
-use crate::strings;
-use crate::view::toolbar::{add_in_parallel, apply};
+use crate::{figures, strings};
 
 /// The number of improvements that are compared.
 const N_IMPROVEMENTS: usize = 4;
 /// The most components of one stage that the last figure draws.
 const PARTS_MAX: usize = 4;
-
-/// The relative difference up to which two unavailabilities count as equal.
-const TOLERANCE: f64 = 1e-9;
 
 /// One of the blocks that the whole system needs.
 struct SeriesStage<'a> {
@@ -62,7 +60,7 @@ pub fn theory(AvailabilityTabProps { context, run, layout }: &AvailabilityTabPro
     let system = exact.system;
     let stages = stages(&session.config);
     let all = [
-        nines(system, session.config.calendar, context.is_narrow),
+        nines(&session.config, system, context.is_narrow),
         weakest(session, system, &stages),
         formula(&session.config, system, &stages),
     ];
@@ -77,35 +75,18 @@ fn opening(session: &Session<AvailabilityConfig>, config: AvailabilityConfig) ->
     })
 }
 
-/// Returns the members of a series, or else the whole system as one stage.
 fn stages(config: &AvailabilityConfig) -> Vec<SeriesStage<'_>> {
-    let root = BlockPath::default();
     let diagram = &config.diagram;
-    let paths = match diagram.root() {
-        Block::Series(members) => (0..members.len()).map(|nth| root.child(nth)).collect(),
-        _ => vec![root],
+    let stage = |(path, block): (BlockPath, _)| {
+        let availability = evaluate(&diagram.sub_diagram(&path)?, common_cause(config)).ok()?.system;
+        Some(SeriesStage { path, block, availability })
     };
-    let stage = |path: BlockPath| {
-        let block = diagram.block(&path)?;
-        let alone = diagram.sub_diagram(&path)?;
-        Some(SeriesStage { path, block, availability: evaluate(&alone, common_cause(config)).ok()?.system })
-    };
-    paths.into_iter().filter_map(stage).collect()
+    stage_blocks(diagram).into_iter().filter_map(stage).collect()
 }
 
 impl SeriesStage<'_> {
-    /// Returns the name of its first component, unless it is a bridge.
     fn name(&self) -> String {
-        match self.block.as_bridge() {
-            Some(_) => "bridge".to_owned(),
-            None => strings::component_label(&self.block.drawn_components()[0]),
-        }
-    }
-
-    /// Returns whether one more of what it is named after would be a spare. In a group of chains, it would bypass one.
-    fn takes_spare(&self) -> bool {
-        self.block.as_bridge().is_some()
-            || self.block.children().iter().all(|member| matches!(member, Block::Component(_)))
+        stage_name(self.block)
     }
 
     /// Returns the system with a spare in this stage, and with this stage's components down a tenth as long.
@@ -114,12 +95,10 @@ impl SeriesStage<'_> {
     }
 
     fn with_spare(&self, config: &AvailabilityConfig) -> Option<Improvement> {
-        if !self.takes_spare() {
-            return None;
-        }
-        let diagram = &config.diagram;
-        let edited = apply(diagram, &add_in_parallel(diagram, &self.path, self.block)).ok()?;
-        Improvement::new(format!("Add a spare {}", self.name()), config, edited.diagram)
+        let edited = Addition::Beside(self.path.clone()).apply(&config.diagram).ok()?;
+        let is_flat = self.block.children().iter().all(|member| matches!(member, Block::Component(_)));
+        let spare = if is_flat || self.block.as_bridge().is_some() { self.name() } else { "branch".to_owned() };
+        Improvement::new(format!("Add a spare {spare}"), config, edited.diagram)
     }
 
     fn with_another_nine(&self, config: &AvailabilityConfig) -> Option<Improvement> {
@@ -154,7 +133,8 @@ fn yearly(availability: Probability, calendar: Calendar) -> String {
     strings::in_one_unit(availability.downtime_in(Period::Year, calendar))
 }
 
-fn nines(system: Probability, calendar: Calendar, is_narrow: bool) -> Chapter {
+fn nines(config: &AvailabilityConfig, system: Probability, is_narrow: bool) -> Chapter {
+    let percent = figures::percent(config, system);
     // The tolerance lets 99.9 % count as three nines, whatever the rounding.
     let whole = (system.nines() + 1e-7) as usize;
     let count = match whole {
@@ -164,9 +144,8 @@ fn nines(system: Probability, calendar: Calendar, is_narrow: bool) -> Chapter {
     };
     let first = if system.down > 0.0 {
         format!(
-            "Your system is up {} of the time: *{count}*. On average, it is down for *{}* a year.",
-            format::probability(system),
-            yearly(system, calendar)
+            "Your system is up {percent} of the time: *{count}*. On average, it is down for *{}* a year.",
+            yearly(system, config.calendar)
         )
     } else {
         "Your system is never down. No real system is: it would have infinitely many nines.".to_owned()
@@ -175,7 +154,7 @@ fn nines(system: Probability, calendar: Calendar, is_narrow: bool) -> Chapter {
         part: "nines",
         title: "How many nines?",
         paragraphs: vec![first, "Each extra [nine](term:nines) cuts the downtime to a tenth.".to_owned()],
-        figure: nines_scale(figure_width(is_narrow), &[("Your system", system)]),
+        figure: nines_scale(figure_width(is_narrow), system, &percent),
         note: dynamic_text("The scale shows each availability with its downtime a year."),
     }
 }
@@ -301,7 +280,7 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[SeriesSta
         figure: html! {
             <div class="factors">
                 { for factors }
-                <b class="own">{ dynamic_text(format!("{sign} {}", decimal(system))) }</b>
+                <b class="own">{ dynamic_text(format!("{sign} {}", figures::fraction(config, system))) }</b>
             </div>
         },
         note: with_terms(&note),
@@ -351,7 +330,10 @@ mod tests {
             stages(&config)[0].improvements(&config).into_iter().map(|it| it.name).collect::<Vec<_>>()
         };
         assert_eq!(names("d=bridge (a 90% | b 90% | c 90% | d 90% | e 90%)")[0], "Add a spare bridge");
-        assert_eq!(names("d=a 90% > b 90% | c 90% > d 90%"), ["Add a nine to each part of the a stage"]);
+        assert_eq!(
+            names("d=a 90% > b 90% | c 90% > d 90%"),
+            ["Add a spare branch", "Add a nine to each part of the a stage"]
+        );
     }
 
     #[test]

@@ -20,6 +20,23 @@ const CLAIMS: &[Claim] = &[
         ],
     },
     Claim {
+        statement: "a system that misses four nines by a third of a second is not reported as having them",
+        query: "d=1 of 4 web 99% > 1 of 2 db 99%&target=99.99",
+        lines: &[
+            "Availability: 99.989999 %",
+            "Unavailability: 0.00010001\n",
+            "Nines: 3.99",
+            "Downtime per year: 52 min 36.0 s",
+            "Downtime per day: 8.640864 s",
+            "Target: 99.99 % is missed",
+        ],
+    },
+    Claim {
+        statement: "three nines allow the downtimes of the table of nines",
+        query: "d=a 99.9%",
+        lines: &["year: 8 h 45 min 57.0 s", "month: 43 min 49.7 s", "week: 10 min 4.8 s", "day: 1 min 26.4 s"],
+    },
+    Claim {
         statement: "among 10,000 disks that last a million hours, one fails about every four days",
         query: "d=disk mttf 1000000h&month=30d&fleet=10000",
         lines: &["Fleet failures per year: 87.6\n", "Mean time between fleet failures: 100 h"],

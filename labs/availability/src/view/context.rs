@@ -1,15 +1,18 @@
-//! State shared by the availability lab's views: the session, the selected block and the edit callbacks.
+//! State shared by the availability lab's views: the session, the editor and the highlights.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_lab_kit::layout::{LabLayout, Tab};
 use faultline_lab_kit::page_state::Mode;
+use faultline_lab_kit::page_state::cues::use_on_cue;
 use faultline_lab_kit::page_state::session::Session;
-use faultline_model::reliability::block_diagram::{Block, BlockPath, Edit};
+use faultline_model::reliability::block_diagram::{Block, BlockPath};
 use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
-use crate::picture::highlight::Highlights;
+use crate::builder::editor::{Editor, Press, use_editor};
+use crate::picture::highlight::{Highlights, use_highlights};
 use crate::run::AvailabilityRun;
 use crate::settings::{AvailabilityConfig, Panel};
 
@@ -17,20 +20,10 @@ use crate::settings::{AvailabilityConfig, Panel};
 #[derive(Clone, PartialEq)]
 pub struct EditorContext {
     pub session: Session<AvailabilityConfig>,
-    pub selection: Option<BlockPath>,
+    pub editor: Editor,
     pub is_narrow: bool,
-    pub is_medium: bool,
     /// Whether the Working tab is open.
     pub shows_working: bool,
-    /// Whether the fields behind the toolbar's "…" are open.
-    pub shows_fields: UseStateHandle<bool>,
-    pub on_select: Callback<Option<BlockPath>>,
-    /// Opens the guide, which has the tools of the selected block.
-    pub on_show_tools: Callback<()>,
-    /// Applies an edit and updates the selection, or shows why the edit is invalid.
-    pub on_edit: Callback<Edit>,
-    /// Replaces the scene and the selection, or shows why that is not possible.
-    pub on_scene: Callback<Result<(AvailabilityConfig, Option<BlockPath>), String>>,
     pub highlights: Highlights,
 }
 
@@ -43,6 +36,38 @@ pub struct PlayProps {
     pub axis: Rc<Cell<f64>>,
     /// Whether the scene had a mission when it was opened, as opposed to one that the student has set since.
     pub opened_with_mission: bool,
+}
+
+#[hook]
+pub fn use_editor_context(session: &Session<AvailabilityConfig>, layout: &LabLayout) -> EditorContext {
+    let edited = session.clone();
+    let editor = use_editor(&session.config, Callback::from(move |scene| edited.edit(scene)));
+
+    // A step or challenge opens with nothing selected.
+    let (on_press, is_scripted) = (editor.on_press.clone(), session.mode().is_scripted());
+    use_on_cue(session, move || {
+        if is_scripted {
+            on_press.emit(Press::Select(None));
+        }
+    });
+
+    // Only the guide has the fields, because they would cover a tab.
+    let room = layout.room.clone();
+    let on_press = editor.on_press.reform(move |press| {
+        if press == Press::ToggleFields && room.tab().is_some() {
+            room.open(None);
+        }
+        press
+    });
+
+    let shows_working = layout.is_open(Tab::Working);
+    EditorContext {
+        session: session.clone(),
+        editor: Editor { on_press, ..editor },
+        is_narrow: layout.viewport.is_narrow,
+        shows_working,
+        highlights: use_highlights(&session.config, layout.mode == Mode::Play && shows_working),
+    }
 }
 
 impl EditorContext {
@@ -60,6 +85,15 @@ impl EditorContext {
         self.session.change(undo_step, change);
     }
 
+    pub fn press(&self, press: Press) {
+        self.editor.on_press.emit(press);
+    }
+
+    /// Replaces the scene and the selection, or says why that is not possible.
+    pub fn open(&self, scene: AvailabilityConfig, selection: Option<BlockPath>) {
+        self.press(Press::Open(Box::new(scene), selection));
+    }
+
     pub fn is_play(&self) -> bool {
         *self.session.mode() == Mode::Play
     }
@@ -69,9 +103,7 @@ impl EditorContext {
         (self.shows_working && self.is_play()).then(|| self.session.config.panel.unwrap_or(Panel::Working))
     }
 
-    /// Returns the selected block with its path.
-    pub fn selected(&self) -> Option<(&BlockPath, &Block)> {
-        let path = self.selection.as_ref()?;
-        Some((path, self.session.config.diagram.block(path)?))
+    pub fn selected(&self) -> Option<&Block> {
+        self.editor.selected().map(|(_, block)| block)
     }
 }

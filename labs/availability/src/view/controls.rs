@@ -1,52 +1,66 @@
-//! The controls beside the picture: the availability of the selected components, and the result.
+//! The two dials beside the picture: the availability of the selected components, and the common cause.
 
 use std::rc::Rc;
 
 use faultline_lab_kit::controls::Controls;
 use faultline_lab_kit::controls::lockable::Lockable;
-use faultline_model::reliability::block_diagram::{Block, Name, Rating, Spec};
+use faultline_model::reliability::block_diagram::{Block, BlockAt, Name, Rating, Spec};
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::calendar::Calendar;
+use faultline_model::units::decimal::Decimal;
 use faultline_model::units::tick::Period;
-use faultline_platform::format;
+use faultline_platform::format::capitalised;
 use faultline_platform::number::Quantity;
 use faultline_platform::query_values::{parse_builtin, parse_percent};
 use faultline_ui::slider::{Slider, slider};
-use faultline_ui::term::with_terms;
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use faultline_ui::undo_step::UndoStep;
-use faultline_ui::widgets::dynamic_text;
+use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
 use super::context::EditorContext;
+use crate::builder::editor::{Press, filtered};
+use crate::run::AvailabilityRun;
+use crate::run::stages::stage_name;
 use crate::settings::AvailabilityConfig;
 use crate::strings;
 
 /// The slider's stops, in percent.
 const STOPS: [&str; 8] = ["90", "95", "99", "99.5", "99.9", "99.95", "99.99", "99.999"];
 
-const OF_THE_SYSTEM: &str = "[availability](term:availability) of the system";
+const BETAS: [u8; 8] = [0, 1, 2, 5, 10, 20, 50, 100];
 
-/// Renders the controls. `system` is the exact result, or `None` if it is hidden or unknown.
-///
-/// `is_told` is whether the announcement of an edit already has the figures.
-pub fn controls(context: &EditorContext, system: Option<Probability>, is_told: bool) -> Controls {
-    let config = &context.session.config;
-    let figure = |format: &dyn Fn(Probability) -> String| dynamic_text(system.map_or_else(|| "?".to_owned(), format));
-    let downtime = figure(&|system| strings::headline_downtime(system, config.calendar));
-    let period =
-        if config.calendar == Calendar::Average { "mean system downtime a year" } else { "system downtime in 30 days" };
-    let unspoken = is_told.then_some("");
+pub fn dials(context: &EditorContext, run: &AvailabilityRun) -> Controls {
+    Controls::default().with("percent", availability_fields(context)).with("beta", beta_dial(context, run))
+}
 
-    Controls::default().with("percent", availability_fields(context)).with_result(html! {
-        <section class="results" aria-label={strings::RESULT}>
-            <p class="headline" data-unspoken={unspoken}>
-                <b>{ figure(&format::probability) }</b>{ " " }<span>{ with_terms(OF_THE_SYSTEM) }</span>
-            </p>
-            <p class="working" data-unspoken={unspoken}><b>{ downtime }</b>{ " " }{ dynamic_text(period) }</p>
-            { for target_verdict(config, system) }
-        </section>
-    })
+/// Renders the slider of β. Its class lets an embed's `hide=improve` remove it.
+fn beta_dial(context: &EditorContext, run: &AvailabilityRun) -> Html {
+    let session = &context.session;
+    let beta = session.config.beta;
+    let has_group = run.exact.as_ref().is_ok_and(|exact| !exact.groups.is_empty());
+    let obstacle = match session.config.excludes_beta() {
+        Some(_) => Some("not with standby"),
+        None => (!has_group && beta == Decimal::ZERO).then_some("no replicas"),
+    };
+
+    let n_reached = BETAS.iter().filter(|stop| parse_builtin::<Decimal>(&stop.to_string()) <= beta).count();
+    let stops = Slider {
+        id: "beta-stop",
+        label: "Replicas fail together (β)",
+        min: 0,
+        max: BETAS.len() as i32 - 1,
+        value: (n_reached - 1).to_string(),
+        value_text: obstacle.map_or_else(|| format!("{beta} %"), str::to_owned),
+    };
+    let changed = session.clone();
+    let on_slide = Callback::from(move |(stop, undo_step): (i32, UndoStep)| {
+        changed.set("beta", InputValue { text: BETAS[stop as usize].to_string(), undo_step });
+    });
+
+    html! {
+        <fieldset class="amount beta improve" disabled={obstacle.is_some()}>{ slider(stops, &session.drag, on_slide) }</fieldset>
+    }
 }
 
 /// Renders whether the system meets the target, if there is one.
@@ -77,47 +91,63 @@ fn target_sentence(system: Probability, config: &AvailabilityConfig) -> String {
 
 /// Returns the components in the selected block, or in the whole diagram.
 pub fn selected_names(context: &EditorContext) -> Vec<Name> {
-    context.selected().map_or(context.session.config.diagram.root(), |(_, block)| block).drawn_components()
+    context.selected().unwrap_or(context.session.config.diagram.root()).drawn_components()
 }
 
-/// The labels of the slider for one component, a group and all components, and of its field: with and without repair.
-const PERCENT_LABELS: [[&str; 4]; 2] = [
-    [
-        "Availability of this component",
-        "Availability of each in this group",
-        "Component availability",
-        "Availability in percent",
-    ],
-    [
-        "Reliability of this component",
-        "Reliability of each in this group",
-        "Reliability of every component",
-        "Reliability in percent",
-    ],
-];
+/// Renders the drop-down of what the slider sets: everything, a stage's group, or one component.
+fn subject_select(context: &EditorContext) -> Html {
+    let diagram = &context.session.config.diagram;
+    let mut subjects = vec![(None, "all components".to_owned(), diagram.root().drawn_components())];
+    for BlockAt { path, block } in diagram.blocks() {
+        let names = block.drawn_components();
+        let is_stage = path.depth() == 1 && matches!(diagram.root(), Block::Series(_));
+        let label = match block {
+            _ if subjects[1..].iter().any(|(.., other)| *other == names) => continue,
+            Block::Component(name) => strings::component_label(name),
+            _ if names.len() > 1 && (is_stage || context.selected() == Some(block)) => {
+                format!("the {} group", stage_name(block))
+            }
+            _ => continue,
+        };
+        subjects.push((Some(path), label, names));
+    }
+
+    let selected = context.selected().map(Block::drawn_components);
+    let chosen = subjects.iter().rposition(|(.., names)| Some(names) == selected.as_ref()).unwrap_or_default();
+    let options = (0..).zip(&subjects).map(|(nth, (_, label, _)): (u32, _)| (nth.to_string(), label.clone())).collect();
+    let label = format!("{} of", capitalised(strings::measure(&context.session.config).to_owned()));
+
+    let on_select = filtered(&context.editor.on_press, move |nth: String| {
+        Some(Press::Select(subjects.get(nth.parse::<usize>().ok()?)?.0.clone()))
+    });
+    html! { <div class="subject">{ select(label, options, &chosen.to_string(), on_select) }</div> }
+}
 
 /// Renders the slider and the number field. They set all components in the selected block, or in the whole diagram.
 pub fn availability_fields(context: &EditorContext) -> Html {
     let config = &context.session.config;
-    let [of_one, of_group, of_all, in_percent] = PERCENT_LABELS[usize::from(config.mission.is_some())];
-    let label = match context.selected() {
-        Some((_, Block::Component(_))) => of_one,
-        Some(_) => of_group,
-        None => of_all,
+    let [label, in_percent] = match config.mission {
+        None => ["Component availability", "Availability in percent"],
+        Some(_) => ["Component reliability", "Reliability in percent"],
     };
 
     let names = selected_names(context);
     let specs: Vec<&Spec> = names.iter().filter_map(|name| config.diagram.spec(name)).collect();
-    let value = shared_percent(&specs);
-    let is_mixed = value.is_empty();
+    let downs =
+        |one: &&&Spec, other: &&&Spec| Probability::from_spec(one).down.total_cmp(&Probability::from_spec(other).down);
+    let [worst, best] = [specs.iter().max_by(downs), specs.iter().min_by(downs)].map(|it| *it.unwrap_or(&specs[0]));
+    let [low, high] = [worst, best].map(percent_text);
+    let range = (low != high).then(|| format!("{low}–{high}"));
+
     let stops = Slider {
         id: "availability",
         label,
         min: 0,
         max: STOPS.len() as i32 - 1,
-        value: slider_position(Probability::from_spec(specs[0])).to_string(),
-        value_text: if is_mixed { strings::MIXED.to_owned() } else { format!("{value} %") },
+        value: slider_position(Probability::from_spec(worst)).to_string(),
+        value_text: if range.is_some() { format!("from {low} to {high} %") } else { format!("{low} %") },
     };
+    let value = if range.is_some() { String::new() } else { low };
 
     let on_input = on_percent(context, names);
     let on_slide = on_input.reform(|(stop, undo_step): (i32, UndoStep)| InputValue {
@@ -134,25 +164,22 @@ pub fn availability_fields(context: &EditorContext) -> Html {
 
     html! {
         <Lockable setting="d">
-            <div class="amount block-editor">
+            <div class="amount rating block-editor">
+                { subject_select(context) }
                 { slider(stops, &context.session.drag, on_slide) }
                 <TextField id="percent" label={in_percent} {value} {validate} {on_input} is_live=true
                     quantity={Quantity::Availability} restore={context.restore_diagram()} />
+                <span class="range" aria-hidden="true">{ for range.map(dynamic_text) }</span>
                 <span aria-hidden="true">{ "%" }</span>
             </div>
         </Lockable>
     }
 }
 
-/// Returns the percentage that all these components have, or nothing if they differ.
-fn shared_percent(specs: &[&Spec]) -> String {
-    let first = Probability::from_spec(specs[0]);
-    if specs.iter().any(|spec| Probability::from_spec(spec) != first) {
-        return String::new();
-    }
-    match specs[0] {
+fn percent_text(spec: &Spec) -> String {
+    match spec {
         Spec::Percent { up, .. } => up.to_string(),
-        _ => first.percent(),
+        _ => Probability::from_spec(spec).percent(),
     }
 }
 

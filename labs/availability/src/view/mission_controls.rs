@@ -8,7 +8,7 @@ use faultline_model::reliability::block_diagram::rating::compact_hours;
 use faultline_model::reliability::block_diagram::{Name, Rating};
 use faultline_model::reliability::mission::hours;
 use faultline_model::units::tick::{Tick, parse_duration};
-use faultline_platform::digits::{in_hours, precise_percent, to_digits};
+use faultline_platform::digits::{in_hours, to_digits};
 use faultline_platform::number::{self, NumberError, Quantity};
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::term::with_terms;
@@ -23,7 +23,7 @@ use crate::picture::curve::axis_end;
 use crate::run::MissionRun;
 use crate::settings::input_mode::{InputMode, without_hours_separator};
 use crate::settings::{AvailabilityConfig, parse_mission};
-use crate::strings;
+use crate::{figures, strings};
 
 /// The number of steps of the mission time's slider.
 pub const N_STEPS: i32 = 100;
@@ -49,7 +49,7 @@ pub fn mission_controls(props: &PlayProps) -> Controls {
 
 /// Renders the reliability and the MTTF. `mission` is `None` if they are hidden or unknown.
 fn result(config: &AvailabilityConfig, mission: Option<&MissionRun>) -> Html {
-    let reliability = mission.map_or_else(|| "?".to_owned(), |mission| precise_percent(mission.reliability));
+    let reliability = mission.map_or_else(|| "?".to_owned(), |mission| figures::percent(config, mission.reliability));
     let at = if config.depends_on_time() {
         format!("[reliability](term:reliability) at {}", in_hours(config.mission.map_or(0.0, hours)))
     } else {
@@ -142,7 +142,7 @@ fn life_fields(context: &EditorContext, names: Vec<Name>) -> Html {
     let mttf = shared_mttf(config, &names);
     let value = mttf.map(|mttf| mttf_text(config, &names[0], mttf)).unwrap_or_default();
 
-    let label = match (context.selection.is_some(), names.len()) {
+    let label = match (context.selected().is_some(), names.len()) {
         (false, _) => "MTTF or failure rate of each block",
         (true, 1) => "Its MTTF or failure rate",
         (true, _) => "MTTF or failure rate of each",

@@ -1,46 +1,55 @@
-//! The availability lab's page: the picture with its caption and simulated year, the controls and the tabs.
+//! The availability lab's page: the builder with its caption and simulated year, the board, the controls and the tabs.
 
+mod board;
+mod caption;
+mod change;
 pub mod context;
 mod controls;
-mod editing;
-mod editor;
+mod fields;
 pub mod mission_controls;
 mod play_bar;
 mod rest;
-pub mod toolbar;
+mod ruler;
+mod stage;
+mod trail;
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use faultline_lab_kit::controls::Controls;
+use faultline_lab_kit::controls::list::ControlItem;
 use faultline_lab_kit::frame::PageSlots;
-use faultline_lab_kit::layout::{LabLayout, use_layout};
-use faultline_lab_kit::page_state::Mode;
+use faultline_lab_kit::layout::{LabLayout, Tab, use_layout};
 use faultline_lab_kit::page_state::cues::use_is_cued;
 use faultline_lab_kit::page_state::session::{Session, use_session};
 use faultline_lab_kit::rest::{Rest, use_rest};
-use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Tick;
 use faultline_platform::content::ViewOption;
+use faultline_platform::embed;
+use faultline_platform::query_values::parse_availability;
 use faultline_ui::memo::memo;
 use faultline_ui::widgets::placeholder;
 use faultline_viz::description::description;
 use faultline_viz::playback::animated;
 use yew::prelude::*;
 
-use self::context::{EditorContext, PlayProps};
-use self::controls::controls;
-use self::editing::{Editing, use_editing};
+use self::board::{lead, result_figures};
+use self::context::{EditorContext, PlayProps, use_editor_context};
+use self::controls::{dials, target_verdict};
 use self::rest::{AvailabilityRest, REST};
-use super::picture::description::describe_scene;
-use super::picture::scene::DiagramScene;
-use super::picture::sheet::{Sheet, deselect_on_escape};
-use super::picture::year_playback::{YearPlayer, use_year_player};
-use super::picture::year_strip::year_clock;
-use super::run::AvailabilityRun;
-use super::settings::AvailabilityConfig;
-use super::strings;
-use super::tabs::AvailabilityTabProps;
+use self::ruler::ruler;
+use self::stage::{Stage, offer};
+use self::trail::use_trail;
+use crate::builder::{Offer, on_escape};
+use crate::picture::description::describe_scene;
+use crate::picture::year_playback::{YearPlayer, use_year_player};
+use crate::picture::year_strip::{year_clock, year_strip};
+use crate::run::AvailabilityRun;
+use crate::run::gain::Standing;
+use crate::run::stages::Stages;
+use crate::settings::AvailabilityConfig;
+use crate::strings;
+use crate::tabs::AvailabilityTabProps;
 
 /// The availability lab.
 #[component]
@@ -50,45 +59,63 @@ pub fn AvailabilityLab() -> Html {
     let rest = use_rest(&REST, &layout);
 
     let run = use_memo(session.config.clone(), AvailabilityRun::new);
-    let Editing { context, refusal, summary } = use_editing(&session, &layout, &rest);
+    let stages = use_memo(session.config.clone(), |config| run.system().map(|it| Rc::new(Stages::new(config, it))));
+    let standing = run.system().map(|system| Standing::new(&session.config, system));
+    let context = use_editor_context(&session, &layout);
     let year = use_year_player(&context, &run);
     let opened_with_mission = use_opened_with_mission(&session);
 
-    let offers_editing = matches!(layout.mode, Mode::Play | Mode::ChallengeList);
-    let scene = DiagramScene::new(&session.config, context.is_narrow, offers_editing);
-    let sheet = Rc::new(Sheet {
+    let stage = Rc::new(Stage {
         context: context.clone(),
+        config: with_goal_as_target(&session),
         run: run.clone(),
-        scene,
-        refusal,
-        edit: summary,
+        stages: (*stages).clone(),
+        standing,
+        trail: use_trail(&session, standing),
+        offer: offer(&context),
         is_year_requested: year.is_requested,
-        has_strip: layout.room.has_strip(false),
+        is_authored: layout.is_editing(),
+        viewport: layout.viewport,
     });
 
     let axis_end_h = use_memo((), |()| Cell::new(0.0));
     let props = PlayProps { context: context.clone(), run: run.clone(), axis: axis_end_h, opened_with_mission };
     let tab_props = AvailabilityTabProps { context, run: run.clone(), layout: layout.clone() };
-    let page = AvailabilityPageParts { layout: &layout, rest: &rest, props, sheet, year };
+    let page = AvailabilityPageParts { layout: &layout, rest: &rest, props, stage, year };
 
+    let has_goal_in_guide = embed::goal_text().is_some() && !embed::hides("beside");
+    let lead = if has_goal_in_guide { Some(placeholder()) } else { page.lead() };
     let mut controls = page.controls();
-    let play = page.add_play_parts(&mut controls);
+    let note = page.add_play_parts(&mut controls);
     let slots = PageSlots {
         class: "core availability",
         aria_labels: [strings::DIAGRAM_LABEL, "Beside the diagram"],
         fingerprint: Some(&|| run.fingerprint()),
-        picture: html! { <>{ page.description() }{ page.animated(Sheet::picture) }</> },
-        caption: page.animated(Sheet::caption_view),
+        picture: html! { <>{ page.description() }{ page.animated(Stage::picture) }</> },
+        caption: page.animated(Stage::caption_view),
         strip: page.strip(),
         clock: page.clock(),
         playhead: layout.mode.has_view(ViewOption::PlayYear).then(|| page.year.playhead.clone()),
-        play,
+        play_prompt: lead.as_ref().map(|_| ""),
+        play: html! { <><>{ for lead }</>{ note }</> },
+        has_goal_in_guide,
         controls,
-        selection: page.tools(),
+        selection: page.fields(),
         tabs: rest.view(|rest| (rest.tabs)(&tab_props)),
         ..PageSlots::default()
     };
     layout.view(&session, slots)
+}
+
+/// Returns the scene with the availability that the open goal or an embed's host asks for as its target.
+fn with_goal_as_target(session: &Session<AvailabilityConfig>) -> AvailabilityConfig {
+    let host_goal = embed::goal();
+    let requirements = session.mode().goal().or(host_goal.as_ref()).into_iter().flat_map(|goal| goal.requirements());
+    let mut asked = requirements.filter(|requirement| requirement.name == "availability_min");
+
+    let config = &session.config;
+    let target = asked.find_map(|it| parse_availability(&it.value).ok()).filter(|_| config.mission.is_none());
+    AvailabilityConfig { target: target.or(config.target), ..config.clone() }
 }
 
 /// Returns whether the scene had a mission at the last cue. An edit does not count, so that no control moves while it is
@@ -108,7 +135,7 @@ struct AvailabilityPageParts<'a> {
     layout: &'a LabLayout,
     rest: &'a Rest<AvailabilityRest>,
     props: PlayProps,
-    sheet: Rc<Sheet>,
+    stage: Rc<Stage>,
     year: YearPlayer,
 }
 
@@ -118,64 +145,97 @@ impl AvailabilityPageParts<'_> {
     }
 
     fn config(&self) -> &AvailabilityConfig {
-        &self.context().session.config
+        &self.stage.config
     }
 
-    /// Returns whether the result may be shown: no question is open, and no step is playing the year that leads to it.
-    fn reveals_result(&self) -> bool {
+    /// Returns the result, unless a question is open or a step is playing the year that leads to it.
+    fn revealed(&self) -> Option<Standing> {
         let YearPlayer { playback, playhead, is_requested, .. } = &self.year;
         let is_step_playing = !is_requested && playback.time_of_year(playhead.at).is_some();
-        !self.layout.is_asking() && !is_step_playing
+        self.stage.standing.filter(|_| !self.layout.is_asking() && !is_step_playing)
     }
 
-    /// Renders a part of the stage that follows the year frame by frame.
-    fn animated(&self, view: fn(&Sheet, Option<Tick>) -> Html) -> Html {
-        let sheet = self.sheet.clone();
+    /// Renders a part of the page that follows the year frame by frame.
+    fn animated(&self, view: impl Fn(&Stage, Option<Tick>) -> Html + 'static) -> Html {
+        let stage = self.stage.clone();
         let playback = self.year.playback.clone();
-        animated(&self.year.playhead, move |at| view(&sheet, playback.time_of_year(at)))
+        animated(&self.year.playhead, move |at| view(&stage, playback.time_of_year(at)))
     }
 
     fn description(&self) -> Html {
-        let result = if self.reveals_result() { self.props.run.system() } else { None };
-        memo((self.config().clone(), result), |(config, result)| description(describe_scene(config, *result)))
+        let stages = self.revealed().and(self.stage.stages.clone());
+        memo((self.config().clone(), stages), |(config, stages)| description(describe_scene(config, stages.as_deref())))
     }
 
-    /// Renders the year, or a mission's reliability over time.
+    /// Renders the year where it fits, or a mission's reliability over time.
     fn strip(&self) -> Option<Html> {
         if self.config().mission.is_some() {
             let has_curve = self.config().depends_on_time();
             return has_curve.then(|| self.rest.require().map_or_else(placeholder, |rest| (rest.curve)(&self.props)));
         }
-        if self.sheet.draws_year() || self.layout.mode.has_view(ViewOption::NoYear) {
-            return None;
-        }
-        Some(self.animated(Sheet::strip))
+
+        let is_picture_tall = false;
+        let has_year = self.layout.room.has_strip(is_picture_tall) && !self.layout.mode.has_view(ViewOption::NoYear);
+        has_year.then(|| self.animated(|stage, at| year_strip(&stage.context, &stage.run, at)))
     }
 
     fn clock(&self) -> Option<Html> {
         let has_own_year = self.config().mission.is_none() && !self.layout.mode.is_scripted();
-        has_own_year.then(|| year_clock(self.context(), &self.props.run, &self.year))
+        let year = self.year.clone();
+        has_own_year.then(|| self.animated(move |stage, at| year_clock(&stage.context, &stage.run, &year, at)))
+    }
+
+    /// Renders what replaces the lab's sentence in Play. That sentence is left for a mission that can be edited.
+    fn lead(&self) -> Option<Html> {
+        if self.stage.offer != Offer::Editing {
+            return Some(placeholder());
+        }
+        self.config().mission.is_none().then(|| lead(&self.stage)).flatten()
     }
 
     fn controls(&self) -> Controls {
-        let all = if self.config().mission.is_some() {
+        let mode = &self.layout.mode;
+        let mut all = if self.config().mission.is_some() {
             self.rest.require().map(|rest| (rest.mission_controls)(&self.props)).unwrap_or_default()
         } else {
-            controls(self.context(), self.shown_availability(), self.sheet.edit.is_some())
+            self.with_board(dials(self.context(), &self.props.run))
         };
+        if !self.context().is_play() {
+            all.lacks = &[Tab::Working];
+        }
 
-        let mode = &self.layout.mode;
         let is_crowded = self.layout.viewport.is_medium && mode.is_scripted();
-        let n_main = if is_crowded || mode.has_view(ViewOption::ResultsOnly) { 0 } else { 3 };
-        all.with_n_main(n_main)
+        let needs_beta = self.context().is_play() || self.config().beta.digits() > 0 || self.config().mission.is_some();
+        let n_main = if needs_beta { 3 } else { 1 };
+        all.with_n_main(if is_crowded || mode.has_view(ViewOption::ResultsOnly) { 0 } else { n_main })
     }
 
-    fn shown_availability(&self) -> Option<Probability> {
-        let exact = self.props.run.exact.as_ref().ok()?;
-        self.reveals_result().then_some(exact.system)
+    /// Adds the result: on the board in the guide, and otherwise under the open tab.
+    fn with_board(&self, controls: Controls) -> Controls {
+        let LabLayout { mode, room, access, .. } = self.layout;
+        let now = self.revealed();
+        let before = self.stage.trail.earlier.first().copied();
+        let figures = result_figures(self.config(), now, before);
+        if room.tab().is_some() || self.layout.is_editing() {
+            let verdict = target_verdict(self.config(), now.map(|now| now.system));
+            return controls.with_result(html! { <>{ figures }{ for verdict }</> });
+        }
+        if !access.shown.results || !(access.shown.controls || mode.is_prediction()) {
+            return controls;
+        }
+
+        let has_ruler = (self.context().is_play() && !self.shows_fields()) || mode.has_view(ViewOption::Nines);
+        let ruler = now.filter(|_| has_ruler).map(|now| ruler(&self.stage, now));
+        let view = html! {
+            <div class={classes!("hero", ruler.as_ref().map(|_| "with-ruler"))}>
+                <div data-announce="verdict">{ figures }</div>
+                { for ruler }
+            </div>
+        };
+        Controls { board: Some(ControlItem { keys: "", view, is_unused: false }), ..controls }
     }
 
-    /// Adds Play's own controls, and returns the text that follows the lab's sentence there.
+    /// Adds Play's own controls, and returns the note that follows the lab's sentence there.
     fn add_play_parts(&self, controls: &mut Controls) -> Html {
         if !self.context().is_play() {
             return Html::default();
@@ -183,19 +243,18 @@ impl AvailabilityPageParts<'_> {
         self.rest.require().map(|rest| (rest.add_play_parts)(&self.props, controls)).unwrap_or_default()
     }
 
-    /// Renders the tools of the selected block, if there is one. Only the guide has them, because they would cover a tab.
-    fn tools(&self) -> Option<Html> {
-        let context = self.context();
-        if context.selection.is_none() || self.layout.room.tab().is_some() {
-            return None;
-        }
+    fn shows_fields(&self) -> bool {
+        let editor = &self.context().editor;
+        let is_open = editor.state.shows_fields && editor.selected().is_some();
+        is_open && self.stage.offer == Offer::Editing && self.layout.room.tab().is_none()
+    }
 
-        let rest = self.rest.require();
-        Some(html! {
-            <div onkeydown={deselect_on_escape(context)}>
-                <div class="toolbar-row">{ rest.map_or_else(placeholder, |rest| (rest.toolbar)(context)) }</div>
-                { rest.map_or_else(placeholder, |rest| (rest.block_editor)(context)) }
-            </div>
+    /// Renders the fields of the selected block, if they are open.
+    fn fields(&self) -> Option<Html> {
+        let context = self.context();
+        self.shows_fields().then(|| {
+            let fields = self.rest.require().map_or_else(placeholder, |rest| (rest.block_fields)(context));
+            html! { <div onkeydown={on_escape(&context.editor)}>{ fields }</div> }
         })
     }
 }

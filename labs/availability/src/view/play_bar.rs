@@ -1,7 +1,7 @@
 //! What Play adds to the panel: with or without repair, the examples and the working.
 
 use faultline_lab_kit::controls::Controls;
-use faultline_lab_kit::controls::lockable::{Lockable, lockable};
+use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_lab_kit::controls::switch_field::switch_field;
 use faultline_model::reliability::block_diagram::{Name, Rating, Spec};
 use faultline_model::reliability::mission::Mission;
@@ -13,13 +13,12 @@ use faultline_ui::widgets::{placeholder, select};
 use yew::prelude::*;
 
 use super::context::{EditorContext, PlayProps};
-use super::editor::play_text;
 use super::mission_controls::rounded_time;
 use crate::settings::AvailabilityConfig;
 use crate::settings::examples::{EXAMPLES, Example, current_example};
 use crate::solve::tab::working_tab;
 
-/// Adds them to the controls, and returns the text that follows the lab's sentence.
+/// Adds them to the controls, and returns the note that follows the lab's sentence.
 pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
     let context = &props.context;
     let config = &context.session.config;
@@ -37,10 +36,7 @@ pub fn add_play_parts(props: &PlayProps, controls: &mut Controls) -> Html {
     controls.working = Some(working_tab(props));
     controls.opens_working = config.panel.is_some();
 
-    if let Some(note) = conversion_note(context) {
-        return note;
-    }
-    if example.is_some() { placeholder() } else { lockable("d", play_text(context)) }
+    conversion_note(context).unwrap_or_else(placeholder)
 }
 
 /// Renders the switch between availability and a mission without repair.
@@ -59,7 +55,7 @@ fn repair_switch(context: &EditorContext) -> Html {
         } else {
             config = without_repair(config);
         }
-        context.on_scene.emit(Ok((config, context.selection.clone())));
+        context.open(config, context.editor.state.selection.clone());
     });
 
     let switch = switch_field("A failed component", &["Is repaired", "Stays down"], Some(current), on_choose);
@@ -68,12 +64,12 @@ fn repair_switch(context: &EditorContext) -> Html {
 
 /// Renders the menu of examples, with the text of the `current` one.
 fn example_select(context: &EditorContext, current: Option<&'static Example>) -> Html {
-    let on_scene = context.on_scene.clone();
+    let context = context.clone();
     let panel = context.session.config.panel;
     let on_select = Callback::from(move |title: String| {
         let Some(example) = EXAMPLES.iter().find(|example| example.title == title) else { return };
         let scene = example.scene();
-        on_scene.emit(Ok((AvailabilityConfig { panel: scene.panel.or(panel), ..scene }, None)));
+        context.open(AvailabilityConfig { panel: scene.panel.or(panel), ..scene }, None);
     });
 
     let titles = EXAMPLES.iter().map(|example| (example.title.to_owned(), example.title.to_owned()));

@@ -1,4 +1,4 @@
-//! An embed's `goal=`: shown above the frame, and reported to the host.
+//! An embed's `goal=`: shown above the frame or in the guide, and reported to the host.
 
 use std::rc::Rc;
 

@@ -9,7 +9,7 @@ use std::fmt;
 
 use super::name::NAME_CHARS_MAX;
 use super::standby::STANDBY_UNITS_MAX;
-use super::{Block, BlockPath, Diagram, DiagramError, Name, REPLICAS_MAX, Spec, SpecError, Specs};
+use super::{Block, BlockPath, Diagram, DiagramError, Name, REPLICAS_MAX, Spec, SpecError, Specs, structure};
 
 /// An edit operation on a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -201,6 +201,50 @@ pub(super) fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, EditError>
     apply_boxed(diagram, &edit).map_err(|error| *error)
 }
 
+pub(super) fn add_spare(diagram: &Diagram, path: &BlockPath) -> EditResult<Edited> {
+    let is_replicas = |path: &BlockPath| matches!(diagram.block(path), Some(Block::Replicas { .. }));
+    let replicas = path.parent().map(|(parent, _)| parent).filter(|parent| is_replicas(parent) && !is_replicas(path));
+    let path = replicas.or_else(|| diagram.enclosing_bridge(path)).unwrap_or_else(|| path.clone());
+
+    let mut root = Node::from_block(diagram.root().clone());
+    let mut specs = diagram.specs().clone();
+    match diagram.block(&path).ok_or(EditError::NoBlock)? {
+        Block::Replicas { k, n, .. } => replicate(root.at(&path)?, *k, n.saturating_add(1))?,
+        block if matches!(block, Block::Series(_)) || block.as_bridge().is_some() => replicate(root.at(&path)?, 1, 2)?,
+        block => {
+            let copy = copy_of(diagram, block.children().last().unwrap_or(block), &mut specs);
+            add_beside(&mut root, &path, copy)?;
+        }
+    }
+    finish(root, specs)
+}
+
+/// Returns a selected copy of a block, and adds its new components to `specs`.
+fn copy_of(diagram: &Diagram, block: &Block, specs: &mut Specs) -> Node {
+    let everywhere = diagram.root().drawn_components();
+    let inside = block.drawn_components();
+    let count = |names: &[Name], name: &Name| names.iter().filter(|other| *other == name).count();
+
+    let mut own = structure::names(block);
+    own.retain(|name| count(&inside, name) == count(&everywhere, name));
+    // A copy of nothing but shared components would be no spare.
+    if own.is_empty() {
+        own = structure::names(block);
+    }
+
+    let mut copy = Node { is_selected: true, ..Node::from_block(block.clone()) };
+    for (name, rating) in own.iter().filter_map(|name| Some((name, diagram.rating(name)?))) {
+        let has_number = name.as_str().ends_with(|c: char| c.is_ascii_digit());
+        let second = format!("{name}_2").parse().ok().filter(|_| !has_number);
+        let fresh = unused_name(specs, second.as_ref().unwrap_or(name));
+
+        specs.rate(fresh.clone(), rating.clone());
+        specs.set_standby(&fresh, diagram.standby_units(name).is_some());
+        copy.rename(name, &fresh);
+    }
+    copy
+}
+
 /// Adds a cold spare to the component or standby group at `path`, if it can take one.
 pub(super) fn add_cold_spare(diagram: &Diagram, path: &BlockPath) -> Option<Edited> {
     let block = diagram.block(path)?;
@@ -243,7 +287,7 @@ pub(super) fn make_bridge(diagram: &Diagram, path: &BlockPath) -> Option<Edited>
 }
 
 /// Result of an edit step. The error is boxed because it is propagated through every step.
-type EditResult<T> = Result<T, Box<EditError>>;
+pub(super) type EditResult<T> = Result<T, Box<EditError>>;
 
 /// Applies an edit to a copy of the diagram, and checks the result.
 fn apply_boxed(diagram: &Diagram, edit: &Edit) -> EditResult<Edited> {

@@ -265,6 +265,15 @@ impl Diagram {
         edit::apply(self, edit)
     }
 
+    /// Gives a block a spare: one more replica, or a copy of its last branch with numbered names. A component that the
+    /// branch shares with the rest of the diagram is not copied.
+    ///
+    /// # Errors
+    /// Fails if there is no such block, or if a limit would be exceeded.
+    pub fn with_spare(&self, path: &BlockPath) -> Result<Edited, EditError> {
+        edit::add_spare(self, path).map_err(|error| *error)
+    }
+
     /// Puts a component in cold standby with one spare, or adds a spare to its standby group. Returns `None` if `path`
     /// is neither, is inside a bridge or is shared, or if a limit would be exceeded.
     pub fn with_cold_spare(&self, path: &BlockPath) -> Option<Edited> {

@@ -1,4 +1,4 @@
-//! The fields behind the toolbar's "…", and the redundancy prompts of Play mode.
+//! The fields behind a component's "More": its value in any form, and the rarer edits.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use faultline_model::reliability::block_diagram::{
 };
 use faultline_platform::browser;
 use faultline_platform::number::Quantity;
-use faultline_platform::query_values::{parse_builtin, parse_count};
+use faultline_platform::query_values::parse_count;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use faultline_ui::undo_step::UndoStep;
@@ -18,22 +18,19 @@ use faultline_ui::widgets::{hint, placeholder, select, tool_button};
 use yew::prelude::*;
 
 use super::context::EditorContext;
-use super::toolbar::{NEW_NAMES, apply, new_component};
-use crate::run::redundancy_prompts::{RedundancyPrompt, redundancy_prompts};
+use crate::builder::editor::{Press, filtered};
+use crate::builder::edits::{Addition, apply};
+use crate::builder::handles::part_selector;
 use crate::settings::input_mode::InputMode;
 use crate::strings;
 
-/// Renders the fields and the rarer tools of the selected block, if they are open.
+/// Renders the fields and the rarer tools of the selected block.
 pub fn block_editor(context: &EditorContext) -> Html {
-    if !*context.shows_fields {
-        return placeholder();
-    }
-    let Some((path, block)) = context.selected() else { return placeholder() };
-
-    let shows_fields = context.shows_fields.setter();
-    let on_close = Callback::from(move |_| {
-        browser::focus(".toolbar .more");
-        shows_fields.set(false);
+    let Some((path, block)) = context.editor.selected() else { return placeholder() };
+    let selector = part_selector(path);
+    let on_close = context.editor.on_press.reform(move |_| {
+        browser::focus(&selector);
+        Press::ToggleFields
     });
 
     html! {
@@ -86,6 +83,14 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
         edit_tool(context, "Move later", Edit::Move { path: path.clone(), toward: Toward::End }),
         select_group_tool(context, path),
     ];
+    if !matches!(block, Block::Component(_)) {
+        tools.push(edit_tool(context, "Remove the group", Edit::Remove { path: path.clone() }));
+    }
+    for (name, addition) in
+        [("Add in front", Addition::Before(path.clone())), ("Add behind", Addition::After(path.clone()))]
+    {
+        tools.push(structure_tool(context, name, addition.apply(diagram).ok()));
+    }
     if context.is_play() {
         tools.push(structure_tool(context, "Add a cold spare", diagram.with_cold_spare(path)));
         tools.push(structure_tool(context, "Make it a bridge", diagram.with_bridge(path)));
@@ -93,18 +98,14 @@ fn rarer_tools(context: &EditorContext, path: &BlockPath, block: &Block) -> Html
 
     html! {
         <Lockable key="tools" setting="d">
-            <div class="toolbar rarer">
-                <span class="tools">{ for tools }</span>
-                // Keyed, so that the drop-down is reset after each insertion.
-                <div><div key={diagram.names().len()}>{ insert_before(context, path, block) }</div></div>
-            </div>
+            <div class="toolbar rarer">{ for tools }</div>
         </Lockable>
     }
 }
 
 fn edit_tool(context: &EditorContext, name: &'static str, edit: Edit) -> Html {
     let is_possible = apply(&context.session.config.diagram, &edit).is_ok();
-    tool_button(name, is_possible, context.on_edit.reform(move |_| edit.clone()))
+    tool_button(name, is_possible, context.editor.on_press.reform(move |_| Press::Edit(edit.clone())))
 }
 
 /// Renders a button that opens an `edited` diagram, and is disabled without one.
@@ -115,7 +116,7 @@ fn structure_tool(context: &EditorContext, name: &'static str, edited: Option<Ed
         let Some(Edited { diagram, selection }) = edited.clone() else { return };
         let mut next = context.session.config.clone();
         next.set_diagram(diagram);
-        context.on_scene.emit(Ok((next, Some(selection))));
+        context.open(next, Some(selection));
     });
     tool_button(name, is_possible, onclick)
 }
@@ -124,72 +125,11 @@ fn select_group_tool(context: &EditorContext, path: &BlockPath) -> Html {
     let diagram = &context.session.config.diagram;
     let group = diagram.enclosing_bridge(path).or_else(|| Some(path.parent()?.0)).unwrap_or_else(|| path.clone());
     let has_group = group != *path;
-    tool_button("Select its group", has_group, context.on_select.reform(move |_| Some(group.clone())))
-}
-
-/// Renders the drop-down that adds a new component in front of a block.
-fn insert_before(context: &EditorContext, path: &BlockPath, block: &Block) -> Html {
-    let names = NEW_NAMES.map(|name| (name.to_owned(), name.replace('_', " ")));
-    let options = std::iter::once((String::new(), "Choose…".to_owned())).chain(names).collect();
-
-    let context = context.clone();
-    let path = path.clone();
-    let block = block.clone();
-    let on_insert = Callback::from(move |name: String| {
-        if NEW_NAMES.contains(&name.as_str()) {
-            let part = new_component(&context.session.config.diagram, &parse_builtin(&name), &block);
-            context.on_edit.emit(Edit::InsertBefore { path: path.clone(), part });
-        }
-    });
-    select("Add in front", options, "", on_insert)
-}
-
-/// Renders the text of Play mode: the redundancy prompts, or what the tools do while there is no redundancy.
-pub fn play_text(context: &EditorContext) -> Html {
-    let prompts = redundancy_prompts(&context.session.config.diagram);
-    if prompts.is_empty() { placeholder() } else { prompts_panel(context, prompts) }
-}
-
-/// Renders the redundancy prompts. Each answer edits the diagram.
-fn prompts_panel(context: &EditorContext, all: Vec<RedundancyPrompt>) -> Html {
-    html! {
-        <section class="asks-about" aria-label="Is the redundancy real?">
-            <ul>{ for all.into_iter().enumerate().map(|(nth, prompt)| prompt_item(context, nth, prompt)) }</ul>
-        </section>
-    }
-}
-
-fn prompt_item(context: &EditorContext, nth: usize, prompt: RedundancyPrompt) -> Html {
-    let RedundancyPrompt { needed, n, warning, .. } = prompt;
-    let has_warning = !warning.is_empty();
-    let label = prompt.question.clone();
-    let options = (1..=n).map(|k| (k.to_string(), answer_text(k, n, has_warning))).collect();
-
-    let on_edit = context.on_edit.clone();
-    let on_select = Callback::from(move |chosen: String| {
-        if let Ok(needed) = chosen.parse() {
-            on_edit.emit(prompt.answer(needed));
-        }
-    });
-
-    let class = if needed == 1 && has_warning { "doubtful" } else { "" };
-    html! {
-        <li key={nth} {class}>
-            { select(label, options, &needed.to_string(), on_select) }
-            { for has_warning.then(|| hint(warning)) }
-        </li>
-    }
-}
-
-/// Returns the label of an answer to a redundancy prompt.
-fn answer_text(needed: u8, n: u8, is_about_spare: bool) -> String {
-    match (needed, n) {
-        (1, _) if is_about_spare => "It is a spare: one of them is enough".to_owned(),
-        (1, _) => "One is enough".to_owned(),
-        (2, 2) => "Both are needed".to_owned(),
-        (k, n) if k == n => format!("All {n} are needed"),
-        (k, _) => format!("{k} are needed"),
-    }
+    tool_button(
+        "Select its group",
+        has_group,
+        context.editor.on_press.reform(move |_| Press::Select(Some(group.clone()))),
+    )
 }
 
 /// What a k-of-n group consists of. Only the number of replicas can be typed in.
@@ -240,16 +180,12 @@ fn number_field(
 ) -> Html {
     let validate: Validator =
         Rc::new(move |text| parse_count(text, min, max).map(|n| n.to_string()).map_err(error_sentence));
-    let on_edit = context.on_edit.clone();
-    let on_input = Callback::from(move |input: InputValue| {
-        if let Ok(n) = input.text.parse::<u8>() {
-            on_edit.emit(edit(n));
-        }
-    });
+    let on_input =
+        filtered(&context.editor.on_press, move |input: InputValue| Some(Press::Edit(edit(input.text.parse().ok()?))));
     html! { <TextField {id} {label} value={value.to_string()} {validate} {on_input} quantity={Quantity::Integer} /> }
 }
 
-/// Renders a component's name, its availability in one of four input modes, and the choice to alias another component.
+/// Renders a component's availability in one of the input modes, and the choice to alias another component.
 fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> Html {
     let diagram = &context.session.config.diagram;
     let Some((spec, rating)) = diagram.spec(name).zip(diagram.rating(name)) else {
@@ -259,7 +195,6 @@ fn component_fields(context: &EditorContext, path: &BlockPath, name: &Name) -> H
 
     html! {
         <div key={format!("component {name}")} class="fields">
-            { name_field(context, name) }
             { mode_select(context, name, spec, mode) }
             { value_field(context, name, rating) }
             { if mode == InputMode::Downtime { field(&context.session, "month") } else { placeholder() } }
@@ -296,37 +231,6 @@ fn input_mode(input_mode: InputMode) -> &'static str {
         InputMode::Rate => "Failure rate",
         InputMode::Log => "Log of outages",
     }
-}
-
-fn name_field(context: &EditorContext, name: &Name) -> Html {
-    let diagram = context.session.config.diagram.clone();
-    let from = name.clone();
-    let rename = move |text: &str| renaming(&diagram, &from, text);
-
-    let check = rename.clone();
-    let validate: Validator = Rc::new(move |text| check(text).map(|_| text.trim().to_owned()).map_err(error_sentence));
-    let on_edit = context.on_edit.clone();
-    let on_input = Callback::from(move |input: InputValue| {
-        if let Ok(edit) = rename(&input.text) {
-            on_edit.emit(edit);
-        }
-    });
-
-    let value = strings::component_label(name);
-    html! { <TextField id="block-name" label="Name" {value} {validate} {on_input} chars_max=24 /> }
-}
-
-/// Returns the edit that gives a component a typed name, or says why that name is not possible.
-fn renaming(diagram: &Diagram, from: &Name, text: &str) -> Result<Edit, String> {
-    // Names in the notation have no spaces, but users type "load balancer".
-    let name = text.split_whitespace().collect::<Vec<_>>().join("_");
-    let to = name.parse::<Name>().map_err(|error| error.to_string())?;
-
-    let edit = Edit::Rename { from: from.clone(), to };
-    if name != from.as_str() {
-        diagram.apply(&edit).map_err(|error| error.to_string())?;
-    }
-    Ok(edit)
 }
 
 fn set_rating(context: &EditorContext, name: &Name, input: InputValue) {
@@ -379,7 +283,7 @@ fn same_component(context: &EditorContext, diagram: &Diagram, path: &BlockPath, 
         Callback::from(move |value: String| {
             if let Some(other) = others.iter().find(|other| other.as_str() == value) {
                 let edit = Edit::Replace { path: path.clone(), with: ComponentRef::Existing(other.clone()) };
-                context.on_edit.emit(edit);
+                context.press(Press::Edit(edit));
             }
         })
     };

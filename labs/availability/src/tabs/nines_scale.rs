@@ -1,45 +1,28 @@
-//! The scale of nines: a logarithmic axis from one nine to five, with marks for systems.
+//! The scale of nines: a logarithmic axis from one nine to five, with a mark for the system.
 
-use faultline_lab_kit::page_state::scene;
 use faultline_lab_kit::sections::theory::drawing;
 use faultline_model::statistics::probability::Probability;
 use faultline_model::units::tick::Period;
-use faultline_platform::content;
 use faultline_platform::format::{self, pluralise};
 use faultline_viz::shapes::{coord, text};
 use yew::prelude::*;
 
-use crate::run::AvailabilityRun;
 use crate::strings;
 
 /// The vertical position of the axis.
 const AXIS: f64 = 44.0;
 
-/// Renders the scale of the story's last step: the shop as the story began, and as it is now.
-pub fn story_scale(run: &AvailabilityRun, is_narrow: bool) -> Html {
-    let first = content::exercises(crate::LAB.id).story.first();
-    let before = first.and_then(|step| AvailabilityRun::new(&scene::parse(&step.scene.query)).exact.ok());
-    let marks =
-        before.iter().map(|it| ("before", it.system)).chain(run.exact.iter().map(|it| ("with spares", it.system)));
-    nines_scale(if is_narrow { 390.0 } else { 856.0 }, &marks.collect::<Vec<_>>())
-}
-
-/// Renders the scale with a named mark for each availability. The last mark is the current system.
-pub fn nines_scale(width: f64, marks: &[(&str, Probability)]) -> Html {
+/// Renders the scale with a mark for the system.
+pub fn nines_scale(width: f64, system: Probability, percent: &str) -> Html {
     let scale = NinesAxis::new(width);
-    let names: Vec<String> =
-        marks.iter().map(|(name, availability)| format!("{name}: {}", format::probability(*availability))).collect();
-    let description = format!("The scale of nines. {}.", names.join("; "));
+    let name = format!("Your system: {percent}");
+    let description = format!("The scale of nines. {name}.");
 
-    let pointers = marks.iter().zip(names).enumerate().map(|(nth, ((_, availability), name))| {
-        let is_current = nth + 1 == marks.len();
-        scale.pointer(*availability, name, if is_current { "own" } else { "soft" })
-    });
     let content = html! {
         <g class="nines-scale">
             <path class="brace" d={format!("M{} {}H{}", coord(scale.x(0.0)), coord(AXIS), coord(scale.x(6.0)))} />
             <g>{ for (1..=5).map(|n| scale.tick(n)) }</g>
-            <g>{ for pointers }</g>
+            { scale.pointer(system, name) }
         </g>
     };
     drawing((width, AXIS + 24.0 + 3.0 * scale.font_size), description, content)
@@ -84,15 +67,15 @@ impl NinesAxis {
     }
 
     /// Renders a system's pointer. Its name moves sideways if it would leave the picture.
-    fn pointer(&self, availability: Probability, name: String, class: &'static str) -> Html {
+    fn pointer(&self, availability: Probability, name: String) -> Html {
         let font_size = self.font_size + 2.0;
         let x = self.x(availability.nines());
         let half_name = (name.chars().count() as f64 * font_size * 0.25).min(self.width / 2.0);
 
         html! {
             <>
-                <path class={classes!("pointer", class)} d={format!("M{} {}l-8-14h16z", coord(x), coord(AXIS - 1.0))} />
-                { text(class, (x.clamp(half_name, self.width - half_name), AXIS - 21.0), font_size, name) }
+                <path class="pointer own" d={format!("M{} {}l-8-14h16z", coord(x), coord(AXIS - 1.0))} />
+                { text("own", (x.clamp(half_name, self.width - half_name), AXIS - 21.0), font_size, name) }
             </>
         }
     }

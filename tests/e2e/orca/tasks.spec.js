@@ -107,11 +107,12 @@ test("adding a spare", async ({ arrive }) => {
   await student.activate(/^Describe/);
   await student.expectToHear(/2 blocks in series: web server .* and database/);
   await student.activate(MAIN_ACTION);
-  await student.activate(/database, 99.*single point of failure/, "Down");
-  await student.activate(/^Add in parallel/);
+  await student.pressUntil("Tab", /database, 99.*single point of failure/);
+  await student.activate(/^Add in parallel with database/);
   await student.expectToHear(
-    /Added database 2 in parallel\. Availability rose from 98\.01 per cent to 98\.99 per cent\./,
-    /Downtime is 3 days 16 hours a year\./,
+    /With database 2 in parallel: 3 days 14 hours less downtime a year, for one more machine\./,
+    /Availability is 98\.99 per cent\./,
+    /Downtime is 3 days 17 hours a year\./,
   );
 });
 

@@ -1,33 +1,43 @@
-// Page object for the availability lab: the shared lab page plus the block diagram editor.
+// Page object for the availability lab: the shared lab page plus the builder.
 import { labPage } from "./lab.js";
 
 /** Returns the locators and actions of the availability lab in `page`. */
 export function availabilityLab(page) {
-  const tree = page.getByRole("tree", { name: "Block diagram" });
   const lab = labPage(page, "availability");
-  const toolbar = page.getByRole("group", { name: "Edit the diagram" });
-  const block = (name) => tree.getByRole("treeitem", { name });
+  const builder = lab.stage.getByRole("group", { name: "Block diagram" });
+  const toolbar = builder.getByRole("group", { name: /^Tools for / });
+  const block = (name) => builder.getByRole("button", { name }).and(page.locator(".part"));
   return {
     ...lab,
-    tree,
+    builder,
     toolbar,
     block,
-    /** A component while a story's task is to crash one. It is then a button instead of a tree item. */
-    crashButton: (name) => lab.stage.getByRole("button", { name: new RegExp(`^${name}, .*: crash it$`) }),
+    /** A "+" by what follows "Add in": "parallel with database", "series before web server". */
+    plus: (where) => builder.getByRole("button", { name: `Add in ${where}`, exact: true }),
+    /** The drop-down of a group's k. */
+    needed: (name) => builder.getByLabel(`How many of ${name} must be up`),
+    /** A component while a story's task is to crash one. */
+    crashButton: (name) => block(new RegExp(`^${name}, .*: crash it$`)),
+    /** A term in the picture. */
+    term: (id) => lab.picture.locator(`[data-term="${id}"]`).first(),
     /** The strip of outages under the diagram. */
     year: lab.stage.locator(".year-chart"),
-    /** The formulas under the diagram. */
-    calculation: page.getByRole("region", { name: "Working" }),
+    /** The formulas and the bars under the diagram. */
+    ledger: lab.stage.locator(".ledger"),
+    /** The card beside a previewed addition. */
+    gain: builder.locator(".gain"),
+    /** Play's sentence. */
+    lead: page.locator(".lead-line"),
+    rung: (percent) => page.getByRole("button", { name: `Target ${percent} %` }),
     percent: page.getByLabel("Availability in percent"),
     result: page.getByRole("region", { name: "Result" }),
     text: page.getByLabel("The same diagram as text"),
-    selected: tree.getByRole("treeitem", { selected: true }),
-    /** A button in the toolbar, behind its "…", beside the caption or in the player. */
+    /** A component's tool, or a button among its fields, beside the caption or in the player. */
     tool: (name) => page.locator("#picture, .selection, .player").getByRole("button", { name, exact: true }),
     /** Selects a block and opens its fields. */
     async openFields(name) {
-      await block(name).click();
-      const more = toolbar.getByRole("button", { name: /^More/ });
+      if ((await block(name).getAttribute("aria-expanded")) !== "true") await block(name).press("Enter");
+      const more = toolbar.getByRole("button", { name: "More" });
       if ((await more.getAttribute("aria-expanded")) !== "true") await more.click();
     },
     /** The fields of the selected block. */

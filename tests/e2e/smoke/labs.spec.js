@@ -65,12 +65,12 @@ test.describe("with reduced motion", () => {
   });
 
   test("a typed diagram is drawn, computed and written to the URL in one history entry", async ({ page }) => {
-    const { text, block, result, expectParameter } = await openAvailabilityLab(page);
+    const { text, block, needed, result, expectParameter } = await openAvailabilityLab(page);
     const entries = await page.evaluate(() => history.length);
     await text.fill("");
     await text.pressSequentially("web 99% > (db1 99% | db2 99%)");
     await expect(block("web, 99 %")).toBeVisible();
-    await expect(block("2 blocks in parallel, one is enough")).toBeVisible();
+    await expect(needed("db")).toHaveValue("1");
     await expect(block("db2, 99 %")).toBeVisible();
     await expect(result).toContainText("98.99 %");
     await expectParameter("d", "web 99% > (db1 99% | db2 99%)");

@@ -10,7 +10,7 @@ test.use({ ...STILL, ...WARM });
 async function play(page, query) {
   const lab = availabilityLab(page);
   await lab.open(query);
-  return { ...lab, lit: lab.stage.locator(".block.lit") };
+  return { ...lab, lit: lab.stage.locator("svg .lit") };
 }
 
 test("three failure rates in series give R(t), the MTTF and the time to a target", async ({ page }) => {
@@ -35,15 +35,14 @@ test("three failure rates in series give R(t), the MTTF and the time to a target
 
 test("Stays down is a setting, whose caption names the new measure, and which a mission's link shows", async ({ page }) => {
   const lab = await play(page, "mode=play");
-  await lab.block(/^web server, /).click();
   await expect(lab.button("Stays down")).toBeHidden();
-  await lab.tool("Add in parallel").click();
+  await lab.plus("parallel with web server").click();
   await lab.tabs.open("Settings");
   await lab.button("Stays down").click();
   await expect(lab.caption).toHaveText(/^Without repair, the measure is reliability, not availability\. It is 82\.48\s% at 100\sh\.$/);
   await expect(lab.button("Stays down")).toBeFocused();
   await lab.undo.click();
-  await expect(lab.caption).toContainText(/^The system is up 98\.99\s%/);
+  await expect(lab.result).toContainText("Availability is 98.99 %");
 
   await lab.reopen("d=unit mttf 1000h&t=100h");
   await expect(lab.controls.getByRole("button", { name: "Stays down", pressed: true })).toBeVisible();
@@ -58,7 +57,7 @@ test("a bridge is built with one press, and its steps light up the diagram", asy
   const working = await openWorking(lab);
   await working.steps.getByRole("button", { name: /^If a5 has failed/ }).focus();
   await expect(lab.lit).toHaveCount(1);
-  await expect(lab.calculation).toContainText("= 0.9639");
+  await expect(lab.caption).toContainText("= 0.9639");
   await expectNoViolations(page);
 
   await working.find("Cut sets");
@@ -95,7 +94,7 @@ test("an example is solved for one component on a phone", async ({ page }) => {
 
   await working.edit.click();
   await page.getByRole("link", { name: "Watch it run" }).click();
-  await expect(lab.result).toContainText("Meets the target");
+  await expect(lab.result).toContainText("The target of 99.97 % is met");
   await expect.poll(() => parameter(page, "d")).toContain("app 99.97001%");
   await expectToFit(page);
 });

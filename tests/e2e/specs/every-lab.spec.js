@@ -279,7 +279,7 @@ async function checkEmbed(lab) {
   for (const name of ["predictions", "challenges"]) await expect(lab.embed.part(name), name).toBeAttached();
   await lab.modes.open("Play");
   if (await lab.target("More faults for").count()) await lab.openFaultMenu();
-  const block = page.getByRole("treeitem").last();
+  const block = page.locator(".builder .part").last();
   if (await block.count()) await block.click();
   const parts = knobsOf(id, "part").map(([, name]) => name);
   expect(parts.length).toBeGreaterThan(3);

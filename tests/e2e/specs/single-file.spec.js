@@ -92,13 +92,13 @@ test("every page of the site opens by its address", async ({ page, file }) => {
 
 test("a link carries a whole experiment, and the copied one opens in the same file", async ({ page, file }) => {
   await open(page, `${file}#/labs/availability/?d=a+99%25+%7C+b+99%25`);
-  await expect(labPage(page, "availability").result).toContainText("99.99 %");
+  await expect(page.getByRole("region", { name: "Result" })).toContainText("99.99 %");
   const lab = labPage(page, "availability");
   const copied = await lab.share.copyLink();
   expect(copied.startsWith(`${file}#/labs/availability/?`)).toBe(true);
   await page.goto("about:blank");
   await open(page, copied);
-  await expect(labPage(page, "availability").result).toContainText("99.99 %");
+  await expect(page.getByRole("region", { name: "Result" })).toContainText("99.99 %");
 });
 
 test("the search, places within a page and the theme work as on a host", async ({ page, file }) => {

@@ -31,5 +31,5 @@ test("a translated result follows what is typed", async ({ page }) => {
   await labPage(page, "availability").tabs.open("Settings");
   await page.getByRole("textbox", { name: /DIAGRAM AS TEXT/ }).fill("a 99% > b 99%");
   await expect(page.locator(".lab-result")).toContainText("98.01 %");
-  await expect(page.locator(".calculation .formula")).toContainText("0.99 × 0.99 = 0.9801");
+  await expect(page.locator(".ledger")).toContainText("0.99 × 0.99 = 0.9801");
 });

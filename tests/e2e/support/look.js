@@ -62,7 +62,7 @@ export function smallTargets(page) {
   return page.evaluate(() => {
     const isInSentence = (element) =>
       getComputedStyle(element).display.startsWith("inline") && element.closest("p, li, dd, td, h3") !== null;
-    return [...document.querySelectorAll("a, button, input, select, textarea, summary, [role=treeitem]")]
+    return [...document.querySelectorAll("a, button, input, select, textarea, summary")]
       .map((element) => ({ element, box: element.getBoundingClientRect() }))
       .filter(({ box }) => box.width > 0 && (box.width < 24 || box.height < 24))
       .filter(({ element }) => !isInSentence(element))

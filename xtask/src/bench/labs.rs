@@ -4,7 +4,7 @@
 //! Measurement starts after all Monte Carlo trials have been sampled, which is the state of a page a few seconds after
 //! it opens. Latencies and frame rates are measured with and without 4× CPU throttling.
 
-use super::{Row, in_chromium};
+use super::{Row, in_chromium, run_in_chromium};
 use crate::serve;
 use anyhow::{Context, Result};
 use std::{collections::BTreeMap, path::PathBuf};
@@ -33,8 +33,8 @@ const LIVE_RUNS: [(&str, &str); 2] =
 /// Selects the target that crashes or restarts a simulator lab's first server.
 const FIRST_SERVER: &str = "#picture .hand.box";
 
-/// Selects a block of the availability lab that is not the selected one.
-const OTHER_BLOCK: &str = "#picture [role=treeitem]:not([aria-selected=true])";
+/// The builder's sizes: a number of stages, the components in each, and a budget in milliseconds.
+const BUILDER_SIZES: [(usize, usize, f64); 2] = [(4, 3, 16.0), (16, 4, 50.0)];
 
 pub fn rows(dist: PathBuf) -> Result<Vec<Row>> {
     let pages = crate::files::list(&dist.join("labs"))?;
@@ -77,9 +77,30 @@ fn core_lab_rows(labs_url: &str) -> Result<Vec<Row>> {
         rows.extend(live_rows(label, &in_chromium(&["live", "live", &url])?)?);
     }
 
-    let times = in_chromium(&["press", "press", &format!("{labs_url}availability/?mode=play"), OTHER_BLOCK])?;
-    rows.extend(latency_rows("availability lab: select a block", "press", &times)?);
+    for (n_stages, n_each, budget) in BUILDER_SIZES {
+        let address = format!("{labs_url}availability/?mttr=6h&d={}", diagram_short_of_one(n_stages, n_each));
+        let times = run_in_chromium("bench-builder.mjs", &[&address])?;
+        for name in ["preview", "press"] {
+            let value = measurement(&times, name)?;
+            rows.push(Row {
+                label: format!("availability lab with {} components: a {name}, median of 24", n_stages * n_each),
+                value: format!("{value:.1} ms"),
+                baseline: format!("budget {budget:.0} ms"),
+                ratio: value / budget,
+            });
+        }
+    }
     Ok(rows)
+}
+
+/// Writes a series of parallel groups for a URL. The last group lacks the component that the benchmark adds.
+fn diagram_short_of_one(n_stages: usize, n_each: usize) -> String {
+    let stage = |nth: usize| {
+        let n = n_each - usize::from(nth == n_stages);
+        let members: Vec<String> = (1..=n).map(|member| format!("s{nth}_{member}+99%25")).collect();
+        format!("({})", members.join("|"))
+    };
+    (1..=n_stages).map(stage).collect::<Vec<_>>().join("%3E")
 }
 
 fn long_job_row(label: &str, budget_s: f64, measurements: &BTreeMap<String, f64>) -> Result<Row> {

@@ -126,7 +126,8 @@ impl Handles<'_> {
         let (name, key) = self.name_and_key(&columns[nth.saturating_sub(1)].path);
         let side = if nth == 0 { "before" } else { "after" };
 
-        let has_words = nth == 1 && columns[0].body.left() - columns[0].from >= 32.0;
+        // The words must clear the boxes on both sides, and the rails of a group.
+        let has_words = nth == 1 && columns[0].body.left() - columns[0].from >= 40.0;
         let content = html! { <><i>{ icon(icon::PLUS) }</i><small hidden={!has_words}>{ "in series" }</small></> };
         let look = Look { class: "plus series toolbar", label: format!("Add in series {side} {name}"), content };
         self.adding_button(format!("{side} {key}"), look, Some(place), addition)
@@ -137,8 +138,9 @@ impl Handles<'_> {
         let key = format!("beside {key}");
         let place = self.stage_spot(column);
 
-        let has_words = place.size.0 >= 94.0 && self.drawing.labels.counts;
-        let content = html! { <i>{ icon(icon::PLUS) }<span hidden={!has_words}>{ "in parallel" }</span></i> };
+        // A story offers a spare before it has taught the word "parallel".
+        let words = if self.drawing.labels.counts { "in parallel" } else { "a spare" };
+        let content = html! { <i>{ icon(icon::PLUS) }<span hidden={place.size.0 < 94.0}>{ words }</span></i> };
         let look = Look { class: "plus parallel toolbar", label: format!("Add in parallel with {name}"), content };
         match self.offer {
             Offer::Editing => Some(self.adding_button(key, look, Some(place), Addition::Beside(column.path.clone()))),

@@ -94,10 +94,12 @@ pub fn Builder(BuilderProps { editor, drawing, offer, viewport }: &BuilderProps)
         })
     };
 
-    let (width, height) = measured.unwrap_or(guessed_room(*viewport));
-    let zoom = (width / USUAL_ROOM.0).min(height / USUAL_ROOM.1).clamp(1.0, ZOOM_MAX);
-    let size = ((width / zoom).floor(), (height / zoom).floor());
-    let layout = Layout::new(&drawing.config, &room(size, drawing, offer));
+    let room = room(measured.unwrap_or(guessed_room(*viewport)), drawing, offer);
+    // A diagram fills its frame, unless it is being built and needs space to grow.
+    let filled = if *offer == Offer::Editing { USUAL_ROOM } else { room.ample_size(&drawing.config) };
+    let zoom = (room.size.0 / filled.0).min(room.size.1 / filled.1).clamp(1.0, ZOOM_MAX);
+    let size = ((room.size.0 / zoom).floor(), (room.size.1 / zoom).floor());
+    let layout = Layout::new(&drawing.config, &Room { size, ..room });
     let in_view = part_in_view(&scroller, &layout, size, zoom);
     let handles = Handles { layout: &layout, in_view, editor, drawing, offer, pressed_at };
 
@@ -141,6 +143,7 @@ fn guessed_room(viewport: Viewport) -> Point {
 fn room(size: Point, drawing: &Drawing, offer: &Offer) -> Room {
     Room {
         size,
+        width: Width::of(size),
         ledger_height: if drawing.ledger.is_some() { ledger::height(Width::of(size)) } else { 0.0 },
         has_ana: true,
         has_pluses: matches!(offer, Offer::Editing | Offer::Spares(_)),

@@ -20,6 +20,7 @@ const N_SQUEEZES: u8 = 24;
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Room {
     pub size: Point,
+    pub width: Width,
     /// The height at the foot that is kept for the ledger.
     pub ledger_height: f64,
     pub has_ana: bool,
@@ -34,8 +35,22 @@ pub struct Room {
 impl Room {
     /// Returns the room of a diagram that stands alone.
     pub fn bare(size: Point, all_needed: AllNeeded) -> Room {
-        let ledger_height = 0.0;
-        Room { size, ledger_height, has_ana: false, has_pluses: false, is_filled: false, all_needed, shows_path: true }
+        Room {
+            size,
+            width: Width::of(size),
+            ledger_height: 0.0,
+            has_ana: false,
+            has_pluses: false,
+            is_filled: false,
+            all_needed,
+            shows_path: true,
+        }
+    }
+
+    /// Returns the size of a diagram's picture if nothing is squeezed.
+    pub fn ample_size(&self, config: &AvailabilityConfig) -> Point {
+        let whole = Metrics::squeezed(self.width, 0.0, 0.0).whole(&stage_nodes(config, self.all_needed), self);
+        (whole.width, whole.above + whole.below + self.ledger_height)
     }
 }
 
@@ -165,7 +180,7 @@ impl Metrics {
 /// Returns the largest sizes in which the stages fit, or else the smallest.
 fn fitted(stages: &[Node], room: &Room) -> Metrics {
     let sizes = |across, down| {
-        let metrics = Metrics::squeezed(Width::of(room.size), across, down);
+        let metrics = Metrics::squeezed(room.width, across, down);
         if room.has_ana { metrics } else { Metrics { before: MARGIN, after: MARGIN, ..metrics } }
     };
     let least = |fits: &dyn Fn(f64) -> bool| {

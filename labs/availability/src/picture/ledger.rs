@@ -179,7 +179,7 @@ impl<'a> Ledger<'a> {
         let (y, largest) = self.rows.factor;
         let x = self.layout.ends().1 - 4.0;
         let forms = [format!("= {}", figures::fraction(self.config, self.stages.system)), "≈ 1".to_owned()];
-        let (total, size) = first_to_fit(forms, self.layout.size.0 - x - 4.0, largest).unwrap_or_default();
+        let (total, size) = first_to_fit(forms, self.layout.size.0 - x - 10.0, largest).unwrap_or_default();
         words("own start", (x, y), size, total)
     }
 

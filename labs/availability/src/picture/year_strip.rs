@@ -9,6 +9,7 @@ use faultline_platform::content::ViewOption;
 use faultline_platform::format::{pluralise, pluralise_large, two_unit_duration};
 use faultline_platform::local_date::MONTHS;
 use faultline_ui::icon::{self, icon};
+use faultline_ui::size_watch::SizeWatch;
 use faultline_ui::widgets::{dynamic_text, hint};
 use faultline_viz::shapes::{coord, path, rounded_rect, view_box};
 use yew::prelude::*;
@@ -22,7 +23,8 @@ use crate::settings::AvailabilityConfig;
 use crate::strings;
 use crate::view::context::EditorContext;
 
-const STRIP_WIDTH: f64 = 820.0;
+const STRIP_ID: &str = "year-strip";
+pub const STRIP_WIDTH: f64 = 820.0;
 const HEADER: f64 = 18.0;
 const LANE_PITCH: f64 = 17.0;
 const LANE_HEIGHT: f64 = 13.0;
@@ -42,7 +44,17 @@ pub fn year_subject(context: &EditorContext) -> &'static str {
 }
 
 /// Renders the strip. While the year is being played, it shows the part up to `playing_at`.
-pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>) -> Html {
+///
+/// The strip keeps `width` up to date. A narrow one is drawn anew, because scaling it would shrink its words.
+pub fn year_strip(
+    context: &EditorContext,
+    run: &AvailabilityRun,
+    playing_at: Option<Tick>,
+    width: &UseStateHandle<f64>,
+) -> Html {
+    let set_width = width.setter();
+    let on_resize = Callback::from(move |[room, _]: [f64; 2]| set_width.set(room.clamp(300.0, STRIP_WIDTH).floor()));
+
     let mode = context.session.mode();
     let chart = match &run.first_year {
         Ok(year) => {
@@ -50,11 +62,11 @@ pub fn year_strip(context: &EditorContext, run: &AvailabilityRun, playing_at: Op
             let has_pair = mode.is_scripted() && year.instances.len() == 2;
             let mut lanes = if has_pair { instance_lanes(year) } else { vec![selection_lane(context, year)] };
             lanes.push(Lane { name: year_subject(context).to_owned(), timelines: vec![&year.system] });
-            year_chart(year, &lanes, STRIP_WIDTH, if mode.is_asking() { Some(Tick::ZERO) } else { playing_at })
+            year_chart(year, &lanes, **width, if mode.is_asking() { Some(Tick::ZERO) } else { playing_at })
         }
         Err(error) => hint(strings::refusal(&error.to_string())),
     };
-    html! { <div class="year">{ chart }</div> }
+    html! { <div id={STRIP_ID} class="year">{ chart }<SizeWatch id={STRIP_ID} {on_resize} /></div> }
 }
 
 pub fn instance_lanes(year: &Simulation) -> Vec<Lane<'_>> {

@@ -43,7 +43,7 @@ use self::trail::use_trail;
 use crate::builder::{Offer, on_escape};
 use crate::picture::description::describe_scene;
 use crate::picture::year_playback::{YearPlayer, use_year_player};
-use crate::picture::year_strip::{year_clock, year_strip};
+use crate::picture::year_strip::{STRIP_WIDTH, year_clock, year_strip};
 use crate::run::AvailabilityRun;
 use crate::run::gain::Standing;
 use crate::run::stages::Stages;
@@ -64,6 +64,7 @@ pub fn AvailabilityLab() -> Html {
     let context = use_editor_context(&session, &layout);
     let year = use_year_player(&context, &run);
     let opened_with_mission = use_opened_with_mission(&session);
+    let strip_width = use_state_eq(|| STRIP_WIDTH);
 
     let stage = Rc::new(Stage {
         context: context.clone(),
@@ -81,7 +82,7 @@ pub fn AvailabilityLab() -> Html {
     let axis_end_h = use_memo((), |()| Cell::new(0.0));
     let props = PlayProps { context: context.clone(), run: run.clone(), axis: axis_end_h, opened_with_mission };
     let tab_props = AvailabilityTabProps { context, run: run.clone(), layout: layout.clone() };
-    let page = AvailabilityPageParts { layout: &layout, rest: &rest, props, stage, year };
+    let page = AvailabilityPageParts { layout: &layout, rest: &rest, props, stage, year, strip_width };
 
     let has_goal_in_guide = embed::goal_text().is_some() && !embed::hides("beside");
     let lead = if has_goal_in_guide { Some(placeholder()) } else { page.lead() };
@@ -137,6 +138,7 @@ struct AvailabilityPageParts<'a> {
     props: PlayProps,
     stage: Rc<Stage>,
     year: YearPlayer,
+    strip_width: UseStateHandle<f64>,
 }
 
 impl AvailabilityPageParts<'_> {
@@ -176,7 +178,8 @@ impl AvailabilityPageParts<'_> {
 
         let is_picture_tall = false;
         let has_year = self.layout.room.has_strip(is_picture_tall) && !self.layout.mode.has_view(ViewOption::NoYear);
-        has_year.then(|| self.animated(|stage, at| year_strip(&stage.context, &stage.run, at)))
+        let width = self.strip_width.clone();
+        has_year.then(|| self.animated(move |stage, at| year_strip(&stage.context, &stage.run, at, &width)))
     }
 
     fn clock(&self) -> Option<Html> {

@@ -9,8 +9,6 @@
 //! - `tabs` has the theory and the results, `solve` the sheets of Solve and the Working tab, and `problems` sets exam
 //!   problems
 
-mod builder;
-mod figures;
 mod picture;
 mod problems;
 mod run;
@@ -68,7 +66,8 @@ impl LabSpec for AvailabilityConfig {
     }
 
     fn picture(&self, props: &StaticViewProps) -> Html {
-        picture::static_view::static_diagram(self, props.viewport.is_narrow, &picture::ledger::Reveal::Everything)
+        let size = if props.viewport.is_narrow { (330.0, 340.0) } else { (720.0, 420.0) };
+        picture::static_view::static_diagram(self, size, &picture::ledger::Reveal::Everything)
     }
 
     fn numbers(&self) -> Numbers {

@@ -55,7 +55,7 @@ test("the story names each arrangement, shows its working and hides only the out
   await expect(bench).not.toContainText(/99\.98|0\.9998|1 h 45 min|outages/, { useInnerText: true });
   await story.follow("About 2 hours a year");
   await expect(term("single-point-of-failure")).toBeHidden();
-  await expect(ledger).toContainText("0.9999 × 0.9999 = 0.9998");
+  await expect(ledger).toContainText("0.9999 × 0.9999 ≈ 0.9998");
   await expect(result).toContainText("1 h 45 min");
   await story.follow("Count the nines", "Sum it up");
   await expect(story.summary).toContainText("A = 1 − (1 − a)(1 − b)");

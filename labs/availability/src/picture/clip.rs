@@ -17,6 +17,9 @@ use crate::run::{causes, working};
 use crate::settings::AvailabilityConfig;
 use crate::strings;
 
+/// The room for a picture on a card on a phone. A larger card magnifies it.
+const PHONE_CARD: (f64, f64) = (340.0, 256.0);
+
 lazy_view! { pub static CLIP: StaticViewProps => RunClip = availability_static::availability_clip(clip); }
 
 /// Returns a clip in which each second adds a line of the working.
@@ -27,12 +30,12 @@ fn clip(props: &StaticViewProps) -> RunClip {
 
     // The blocks of a common cause are the first step of the working.
     let without_common_cause = AvailabilityConfig { beta: Decimal::ZERO, ..config.clone() };
+    let measure = if config.mission.is_some() { "Reliability" } else { "Availability" };
     let frame = move |at| {
-        let unknown = Reveal::Only(format!("{} = ?", strings::symbol(&config)));
+        let unknown = Reveal::Only(format!("{measure} = ?"));
         let reveal = if second(at) < end_s { unknown } else { Reveal::Everything };
         let drawn = if second(at) == 0 { &without_common_cause } else { &config };
-        let is_narrow = true;
-        static_diagram(drawn, is_narrow, &reveal)
+        static_diagram(drawn, PHONE_CARD, &reveal)
     };
 
     RunClip {

@@ -12,8 +12,7 @@ use crate::run::shared_components;
 use crate::run::stages::Stages;
 use crate::run::working::{WorkingStep, dependence, steps};
 use crate::settings::AvailabilityConfig;
-use crate::strings::{component_label, join_names};
-use crate::{figures, strings};
+use crate::strings::{self, component_label, figures, join_names};
 
 /// Describes the structure, each component's figure and the crashes, without anything that follows from them.
 pub fn describe_diagram(config: &AvailabilityConfig) -> String {

@@ -155,7 +155,7 @@ fn header(group: &Group, metrics: &Metrics) -> Html {
             html! {
                 <g class={classes!("count", (!group.is_up).then_some("unmet"))}>
                     { centred_rect("", place, COUNT_HEIGHT / 2.0) }
-                    { words("", (x - 5.0, y), 13.0, text) }
+                    { words("", (x, y), 13.0, text) }
                 </g>
             }
         }

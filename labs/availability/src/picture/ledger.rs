@@ -11,7 +11,7 @@ use super::text_fit::{FONT_MIN, first_to_fit, size_to_fit, width_of};
 use crate::run::stages::{Stage, Stages};
 use crate::run::working::digits;
 use crate::settings::AvailabilityConfig;
-use crate::{figures, strings};
+use crate::strings::{self, figures};
 
 /// The left margin of the headings.
 const INSET: f64 = 12.0;
@@ -61,7 +61,7 @@ pub fn ledger(layout: &Layout, config: &AvailabilityConfig, stages: Option<&Stag
 fn one_line(layout: &Layout, y: f64, lines: impl IntoIterator<Item = String>) -> Html {
     let largest = layout.metrics.width.pick(26.0, 20.0, 18.0);
     let (line, size) = first_to_fit(lines, layout.size.0 - 2.0 * INSET, largest).unwrap_or_default();
-    let (working, result) = line.split_at(line.rfind('=').unwrap_or(line.len()));
+    let (working, result) = line.split_at(line.rfind(['=', '≈']).unwrap_or(line.len()));
 
     let (base, rest) = working.split_once("^(").unwrap_or((working, ""));
     let (exponent, rest) = rest.split_once(')').unwrap_or_default();
@@ -131,8 +131,8 @@ impl<'a> Ledger<'a> {
         }
         sides.push(symbol);
 
-        let result = figures::fraction(self.config, *system);
-        sides.into_iter().map(|side| format!("{side} = {result}")).collect()
+        let result = figures::equals(self.config, *system);
+        sides.into_iter().map(|side| format!("{side} {result}")).collect()
     }
 
     /// Writes each stage's factor in its column, so that the row reads as the product.
@@ -178,7 +178,7 @@ impl<'a> Ledger<'a> {
     fn total(&self) -> Html {
         let (y, largest) = self.rows.factor;
         let x = self.layout.ends().1 - 4.0;
-        let forms = [format!("= {}", figures::fraction(self.config, self.stages.system)), "≈ 1".to_owned()];
+        let forms = [figures::equals(self.config, self.stages.system), "≈ 1".to_owned()];
         let (total, size) = first_to_fit(forms, self.layout.size.0 - x - 10.0, largest).unwrap_or_default();
         words("own start", (x, y), size, total)
     }

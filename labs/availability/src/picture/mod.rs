@@ -1,6 +1,6 @@
 //! The lab's one picture: the block diagram with its ledger, and the simulated year.
 //!
-//! `tree` says what is drawn, `layout` where, and `draw` how. The [`builder`](crate::builder) lays its controls over it.
+//! `tree` says what is drawn, `layout` where, and `draw` how. The [`builder`](crate::view::builder) lays its controls over it.
 
 pub mod clip;
 pub mod curve;

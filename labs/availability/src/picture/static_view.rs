@@ -5,7 +5,7 @@ use faultline_model::reliability::mission::hours;
 use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::in_hours;
 use faultline_study::problem::Figure;
-use faultline_viz::shapes::{coord, view_box};
+use faultline_viz::shapes::{Point, coord, view_box};
 use yew::prelude::*;
 
 use super::description::describe_diagram;
@@ -15,18 +15,17 @@ use super::ledger::{self, Reveal, ledger};
 use super::metrics::Width;
 use super::text_fit::{FONT_MIN, size_to_fit};
 use super::tree::AllNeeded;
-use crate::figures;
 use crate::run::crashes::survives;
 use crate::run::stages::{Stages, probability_of};
 use crate::settings::AvailabilityConfig;
+use crate::strings::figures;
 
 pub const CLASS: &str = "people-picture diagram";
 /// The height of the line that states the result.
 const RESULT_HEIGHT: f64 = 32.0;
 
-/// Renders a configuration's diagram. Unless it is `Reveal::Everything`, `reveal` takes the place of its figures.
-pub fn static_diagram(config: &AvailabilityConfig, is_narrow: bool, reveal: &Reveal) -> Html {
-    let size = if is_narrow { (330.0, 340.0) } else { (720.0, 420.0) };
+/// Renders a diagram within `size`, if it fits. Unless it is `Reveal::Everything`, `reveal` replaces its figures.
+pub fn static_diagram(config: &AvailabilityConfig, size: Point, reveal: &Reveal) -> Html {
     let ledger_height = ledger::height(Width::of(size)) + RESULT_HEIGHT;
     let layout = Layout::new(config, &Room { has_ana: true, ledger_height, ..Room::bare(size, AllNeeded::Chain) });
 

@@ -10,9 +10,9 @@ use faultline_platform::query_values::parse_seed;
 use faultline_viz::playback::{PlaySegment, Playhead, Timeline, use_timeline};
 use yew::prelude::*;
 
-use crate::builder::editor::Press;
 use crate::run::AvailabilityRun;
 use crate::settings::AvailabilityConfig;
+use crate::view::builder::editor::Press;
 use crate::view::context::EditorContext;
 
 /// The screen time of a year without failures, of a failure that a spare hides, and of an outage.

@@ -3,8 +3,8 @@
 use faultline_model::statistics::probability::Probability;
 
 use super::stages::{TOLERANCE, probability_of};
-use crate::figures;
 use crate::settings::AvailabilityConfig;
+use crate::strings::figures;
 
 /// A change by less than this share of the downtime is slight.
 const SLIGHT: f64 = 0.01;

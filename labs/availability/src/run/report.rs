@@ -16,8 +16,7 @@ use super::mean_times::{FleetFailures, MeanHours};
 use super::needed::{ErrorBudget, Needed};
 use super::{AvailabilityRun, MissionRun, reference_component, shared_components};
 use crate::settings::AvailabilityConfig;
-use crate::strings::{component_label, hidden_shortfall, interval, is_met, target, weakest};
-use crate::{figures, strings};
+use crate::strings::{self, component_label, figures, hidden_shortfall, interval, is_met, target, weakest};
 
 /// A named result: a line of the report, or a row of a table.
 pub struct Figure {

@@ -17,11 +17,11 @@ use super::{
     FIND_MISSION_CUTS, FIND_MTTF, FIND_RELIABILITY, FIND_REPLICAS, FIND_TIME, MONTH, NEED, PERIOD, RELIABILITY, REPAIR,
     SYSTEM, TARGET, TIME,
 };
-use crate::builder::editor::Press;
 use crate::picture::highlight::{Highlight, Highlights};
 use crate::run::full_working::probability_steps;
 use crate::run::mean_times::FleetFailures;
 use crate::settings::{AvailabilityConfig, Panel};
+use crate::view::builder::editor::Press;
 use crate::view::context::PlayProps;
 
 /// Renders the tab's content, which is worked out only while the tab is open.

@@ -10,8 +10,8 @@ use super::downtime_days::DowntimeCalendar;
 use crate::run::report::{Figure, analysis_figures, mission_figures};
 use crate::run::{AvailabilityRun, shared_components};
 use crate::settings::AvailabilityConfig;
+use crate::strings::{self, figures};
 use crate::view::context::EditorContext;
-use crate::{figures, strings};
 
 const DOWNTIME: &str = "Expected downtime";
 

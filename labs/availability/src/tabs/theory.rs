@@ -17,12 +17,12 @@ use yew::prelude::*;
 
 use super::AvailabilityTabProps;
 use super::nines_scale::nines_scale;
-use crate::builder::edits::Addition;
 use crate::run::common_cause;
 use crate::run::stages::{TOLERANCE, stage_blocks, stage_name};
 use crate::run::working::{WorkingStep, dependence, k_of_n, steps};
 use crate::settings::AvailabilityConfig;
-use crate::{figures, strings};
+use crate::strings::{self, figures};
+use crate::view::builder::edits::Addition;
 
 /// The number of improvements that are compared.
 const N_IMPROVEMENTS: usize = 4;
@@ -264,7 +264,8 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[SeriesSta
     };
 
     let dependence = dependence(config);
-    let sign = if dependence.is_some() { "≠" } else { "=" };
+    let result = figures::equals(config, system);
+    let result = if dependence.is_some() { result.replace(['=', '≈'], "≠") } else { result };
     let by_formula = steps.last().map_or(system, |step| step.value);
     let note = match &dependence {
         Some(dependence) => strings::dependence(dependence, config, Some(by_formula)),
@@ -280,7 +281,7 @@ fn formula(config: &AvailabilityConfig, system: Probability, stages: &[SeriesSta
         figure: html! {
             <div class="factors">
                 { for factors }
-                <b class="own">{ dynamic_text(format!("{sign} {}", figures::fraction(config, system))) }</b>
+                <b class="own">{ dynamic_text(result) }</b>
             </div>
         },
         note: with_terms(&note),

@@ -42,11 +42,12 @@ fn the_ledger_covers_k_of_n_and_nested_groups_and_the_caption_says_when_it_does_
         |query, expected: &[&str]| check_shown::<AvailabilityConfig>(query, &["ledger", "stage-caption"], expected);
     check("d=2 of 3 a 99%", &["0.99³ + 3 × 0.99² × 0.01 = 0.999702"]);
     check("d=a 99% > b 99% | c 90%", &["1 − 0.0199 × 0.1 = 0.99801"]);
+    check("d=1 of 3 a 99% > b 99%", &["0.999999 × 0.99 ≈ 0.99"]);
     check("d=a 99% > (b 90% | c 90%)", &["1 − 0.1²", "0.99 × 0.99 = 0.9801"]);
     check("d=a 99% > (b 99% | c 99%)", &["3 d 16 h · weakest", "52 min 36 s"]);
-    check("d=a 99% > db 99% | b 99% > db", &["A = 0.9899", "“db” is shared", "simple product does not apply"]);
+    check("d=a 99% > db 99% | b 99% > db", &["A ≈ 0.9899", "“db” is shared", "simple product does not apply"]);
     check("d=(a 90% | b 90%) > (a | c 90%)", &["“a” is shared, so no product applies: A = 0.981"]);
-    check("d=a 99.9% | b 99.9%&beta=5", &["(1 − 0.00095²) × 0.99995 = 0.9999491"]);
+    check("d=a 99.9% | b 99.9%&beta=5", &["(1 − 0.00095²) × 0.99995 ≈ 0.9999491"]);
     check("d=a 99.9% | b 99.9%&beta=5", &["5 % of each linked component’s downtime"]);
     check("d=app 99.95% > (db 99.99% | queue 99.9%)&beta=10", &["10 % of the geometric mean"]);
     check("d=a 90% | b 90% | c 90% > d 90%&beta=5", &["It links a and b.", "Independent failures would give 0.9981."]);

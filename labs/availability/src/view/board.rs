@@ -10,7 +10,7 @@ use super::stage::Stage;
 use crate::run::gain::{Gain, Standing};
 use crate::run::stages::Stages;
 use crate::settings::AvailabilityConfig;
-use crate::{figures, strings};
+use crate::strings::{self, figures};
 
 /// A smaller unavailability is shown as its number of nines, because nobody could count them.
 const COUNTED_MIN: f64 = 1e-10;

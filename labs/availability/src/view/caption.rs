@@ -13,9 +13,9 @@ use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
+use super::builder::editor::Remark;
 use super::change::{new_measure, what_changed, what_is_added};
 use super::stage::Stage;
-use crate::builder::editor::Remark;
 use crate::picture::year_strip::year_subject;
 use crate::run::causes::causes;
 use crate::run::crashes::{instance_ids, single_points_of_failure, survives};
@@ -24,7 +24,7 @@ use crate::run::stages::stage_blocks;
 use crate::run::working::{dependence, k_of_n, steps};
 use crate::run::{MissionRun, reference_component};
 use crate::settings::{AvailabilityConfig, Panel};
-use crate::{figures, strings};
+use crate::strings::{self, figures};
 
 impl Stage {
     /// Renders the caption, and the button that restarts what has crashed.

@@ -6,11 +6,10 @@ use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::in_hours;
 use faultline_platform::format::with_percent_sign;
 
-use crate::figures;
 use crate::run::stages::stage_name;
 use crate::run::working::k_of_n;
 use crate::settings::AvailabilityConfig;
-use crate::strings::{box_value, component_label, join_names};
+use crate::strings::{box_value, component_label, figures, join_names};
 
 /// More components than this are counted rather than named.
 const NAMES_MAX: usize = 3;
@@ -21,6 +20,10 @@ pub fn what_changed(before: &AvailabilityConfig, after: &AvailabilityConfig) -> 
     match (&only_in(old, new)[..], &only_in(new, old)[..]) {
         ([], []) => {}
         ([], _) => return format!("With {}", what_is_added(old, new)),
+        // Such a removal looks like a gain, but only for a system that can do without the component.
+        ([removed], []) if is_in_series(old, removed) => {
+            return format!("If no request needed *{}*", component_label(removed));
+        }
         (removed, []) => return format!("Without {}", named(removed)),
         (removed, added) => return format!("With {} in place of {}", named(added), named(removed)),
     }
@@ -52,11 +55,14 @@ pub fn what_is_added(old: &Diagram, new: &Diagram) -> String {
         return format!("{what} [in parallel](term:parallel)");
     };
 
-    let component = Block::Component(name.clone());
-    let group = new.blocks().into_iter().map(|at| at.block).find(|group| group.children().contains(&component));
-    let is_in_series = matches!(group, Some(Block::Series(_)));
-    let how = if is_in_series { "[in series](term:series)" } else { "[in parallel](term:parallel)" };
+    let how = if is_in_series(new, name) { "[in series](term:series)" } else { "[in parallel](term:parallel)" };
     format!("*{}* {how}", component_label(name))
+}
+
+fn is_in_series(diagram: &Diagram, name: &Name) -> bool {
+    let component = Block::Component(name.clone());
+    let group = diagram.blocks().into_iter().map(|at| at.block).find(|group| group.children().contains(&component));
+    matches!(group, Some(Block::Series(_)))
 }
 
 /// Names the new measure. It has no gain, because an availability and a reliability cannot be compared.
@@ -103,6 +109,7 @@ mod tests {
             ("web 9% > db 9%", "web 9% > (db 9% | db_2 9%)", "With *db 2* in parallel"),
             ("a 9%", "a 9% > b 9%", "With *b* in series"),
             ("a 9% | b 9%", "a 9%", "Without *b*"),
+            ("a 9% > b 9% | c 9%", "a 9% | c 9%", "If no request needed *b*"),
             ("a 9%", "b 9%", "With *b* in place of *a*"),
             ("a 9% > b 9%", "a 9% > b 8%", "With *b* at 8 %"),
             ("a 9% > b 9%", "a 8% > b 8%", "With *all components* at 8 %"),

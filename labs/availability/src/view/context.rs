@@ -11,7 +11,7 @@ use faultline_model::reliability::block_diagram::{Block, BlockPath};
 use faultline_ui::undo_step::UndoStep;
 use yew::prelude::*;
 
-use crate::builder::editor::{Editor, Press, use_editor};
+use super::builder::editor::{Editor, Press, use_editor};
 use crate::picture::highlight::{Highlights, use_highlights};
 use crate::run::AvailabilityRun;
 use crate::settings::{AvailabilityConfig, Panel};

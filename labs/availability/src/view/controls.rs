@@ -18,8 +18,8 @@ use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
+use super::builder::editor::{Press, filtered};
 use super::context::EditorContext;
-use crate::builder::editor::{Press, filtered};
 use crate::run::AvailabilityRun;
 use crate::run::stages::stage_name;
 use crate::settings::AvailabilityConfig;

@@ -17,10 +17,10 @@ use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, placeholder, select, tool_button};
 use yew::prelude::*;
 
+use super::builder::editor::{Press, filtered};
+use super::builder::edits::{Addition, apply};
+use super::builder::handles::part_selector;
 use super::context::EditorContext;
-use crate::builder::editor::{Press, filtered};
-use crate::builder::edits::{Addition, apply};
-use crate::builder::handles::part_selector;
 use crate::settings::input_mode::InputMode;
 use crate::strings;
 

@@ -23,7 +23,7 @@ use crate::picture::curve::axis_end;
 use crate::run::MissionRun;
 use crate::settings::input_mode::{InputMode, without_hours_separator};
 use crate::settings::{AvailabilityConfig, parse_mission};
-use crate::{figures, strings};
+use crate::strings::{self, figures};
 
 /// The number of steps of the mission time's slider.
 pub const N_STEPS: i32 = 100;

@@ -1,6 +1,7 @@
 //! The availability lab's page: the builder with its caption and simulated year, the board, the controls and the tabs.
 
 mod board;
+pub mod builder;
 mod caption;
 mod change;
 pub mod context;
@@ -34,13 +35,13 @@ use faultline_viz::playback::animated;
 use yew::prelude::*;
 
 use self::board::{lead, result_figures};
+use self::builder::{Offer, on_escape};
 use self::context::{EditorContext, PlayProps, use_editor_context};
 use self::controls::{dials, target_verdict};
 use self::rest::{AvailabilityRest, REST};
 use self::ruler::ruler;
 use self::stage::{Stage, offer};
 use self::trail::use_trail;
-use crate::builder::{Offer, on_escape};
 use crate::picture::description::describe_scene;
 use crate::picture::year_playback::{YearPlayer, use_year_player};
 use crate::picture::year_strip::{STRIP_WIDTH, year_clock, year_strip};

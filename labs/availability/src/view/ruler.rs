@@ -12,11 +12,11 @@ use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
+use super::builder::styled::Styled;
 use super::stage::Stage;
-use crate::builder::styled::Styled;
 use crate::run::gain::{Gain, Standing};
 use crate::settings::AvailabilityConfig;
-use crate::{figures, strings};
+use crate::strings::{self, figures};
 
 const RUNGS: [&str; 6] = ["90", "99", "99.9", "99.99", "99.999", "99.9999"];
 /// The nines at the ruler's two ends. Each rung has an equal share of its length.
@@ -52,7 +52,7 @@ impl Plot {
         };
         let is_right = self.machines(standing.n_machines) > 50.0;
         html! {
-            <i class={classes!("dot", class, beyond, is_right.then_some("right"))} data-style={self.style(standing)}>
+            <i class={classes!("dot", class, beyond, is_right.then_some("right"))} data-css={self.style(standing)}>
                 <span>{ label }</span>
             </i>
         }
@@ -70,7 +70,7 @@ impl Plot {
         let others = (step..=self.n_machines_max).step_by(step).filter(|n| n.abs_diff(now) >= step);
         let tick = |n: usize| {
             let style = format!("--machines:{}%", fixed(self.machines(n), 1));
-            html! { <span key={n} class={(n == now).then_some("own")} data-style={style}>{ n }</span> }
+            html! { <span key={n} class={(n == now).then_some("own")} data-css={style}>{ n }</span> }
         };
         html! { <div class="axis">{ for others.chain([now]).map(tick) }</div> }
     }
@@ -91,7 +91,7 @@ pub fn ruler(stage: &Stage, now: Standing) -> Html {
     html! {
         <Styled class="ruler">
             { rungs(stage) }
-            <div class="plot" aria-hidden="true" data-style={format!("{};--from:{}%", plot.style(now), fixed(from, 1))}>
+            <div class="plot" aria-hidden="true" data-css={format!("{};--from:{}%", plot.style(now), fixed(from, 1))}>
                 <i class="level"></i>
                 <i class={classes!("stride", last.map(Gain::class))}></i>
                 <>{ for target_mark(config, now.system) }</>
@@ -133,7 +133,7 @@ fn target_mark(config: &AvailabilityConfig, system: Probability) -> Option<Html>
         _ => ("", "target"),
     };
     let style = format!("--nines:{}%", fixed(Plot::nines(target), 1));
-    Some(html! { <span class={classes!("target-mark", class)} data-style={style}>{ dynamic_text(words) }</span> })
+    Some(html! { <span class={classes!("target-mark", class)} data-css={style}>{ dynamic_text(words) }</span> })
 }
 
 /// Renders a button for each number of nines, which sets or clears the target.

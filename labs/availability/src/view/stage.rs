@@ -14,11 +14,11 @@ use faultline_ui::undo_step::UndoStep;
 use faultline_ui::viewport::Viewport;
 use yew::prelude::*;
 
+use super::builder::editor::{Press, Preview, filtered, with_crash};
+use super::builder::edits::Addition;
+use super::builder::{Builder, Drawing, Offer};
 use super::context::EditorContext;
 use super::trail::Trail;
-use crate::builder::editor::{Press, Preview, filtered, with_crash};
-use crate::builder::edits::Addition;
-use crate::builder::{Builder, Drawing, Offer};
 use crate::picture::draw::Labels;
 use crate::picture::ledger::Reveal;
 use crate::picture::tree::PartRef;

@@ -95,8 +95,10 @@ pub fn Builder(BuilderProps { editor, drawing, offer, viewport }: &BuilderProps)
     };
 
     let room = room(measured.unwrap_or(guessed_room(*viewport)), drawing, offer);
+    let is_editable = *offer == Offer::Editing;
+
     // A diagram fills its frame, unless it is being built and needs space to grow.
-    let filled = if *offer == Offer::Editing { USUAL_ROOM } else { room.ample_size(&drawing.config) };
+    let filled = if is_editable { USUAL_ROOM } else { room.ample_size(&drawing.config) };
     let zoom = (room.size.0 / filled.0).min(room.size.1 / filled.1).clamp(1.0, ZOOM_MAX);
     let size = ((room.size.0 / zoom).floor(), (room.size.1 / zoom).floor());
     let layout = Layout::new(&drawing.config, &Room { size, ..room });
@@ -108,11 +110,12 @@ pub fn Builder(BuilderProps { editor, drawing, offer, viewport }: &BuilderProps)
         |needed: f64, room: f64| if needed > room { format!("{}px", coord(needed * zoom)) } else { "100%".into() };
     let style =
         format!("width:{};height:{};--zoom:{zoom:.2}", length(layout.size.0, size.0), length(layout.size.1, size.1));
+    let class = classes!("board", room.width.pick("wide", "medium", "narrow"), is_editable.then_some("editable"));
 
     html! {
         <div id={ID} ref={scroller} class="builder" data-setting="d down"
             onkeydown={on_escape(editor)} onclick={on_background(editor)}>
-            <Styled class={classes!("board", layout.metrics.width.pick("wide", "medium", "narrow"))} {style}>
+            <Styled {class} {style}>
                 <svg class={CLASS} aria-hidden="true" viewBox={view_box(layout.size)}>
                     { picture(&layout, editor, drawing) }
                     <g>{ for floating::ghost(&handles) }</g>

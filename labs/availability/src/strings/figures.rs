@@ -20,9 +20,11 @@ pub fn percent(config: &AvailabilityConfig, system: Probability) -> String {
     with_percent_sign(percent_number(config, system))
 }
 
-/// Formats the system's result as a decimal fraction, with the digits of [`percent`].
-pub fn fraction(config: &AvailabilityConfig, system: Probability) -> String {
-    as_fraction(&percent_number(config, system))
+/// Formats the end of an equation, with the digits of [`percent`]: `= 0.9801`, or `≈ 0.99` if that is rounded.
+pub fn equals(config: &AvailabilityConfig, system: Probability) -> String {
+    let fraction = as_fraction(&percent_number(config, system));
+    let is_exact = fraction.parse().is_ok_and(|shown: f64| (shown - system.up).abs() < 4.0 * f64::EPSILON);
+    format!("{} {fraction}", if is_exact { '=' } else { '≈' })
 }
 
 fn percent_number(config: &AvailabilityConfig, system: Probability) -> String {

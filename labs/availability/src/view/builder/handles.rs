@@ -127,7 +127,7 @@ impl Handles<'_> {
         let side = if nth == 0 { "before" } else { "after" };
 
         // The words must clear the boxes on both sides, and the rails of a group.
-        let has_words = nth == 1 && columns[0].body.left() - columns[0].from >= 40.0;
+        let has_words = columns[0].body.left() - columns[0].from >= 40.0;
         let content = html! { <><i>{ icon(icon::PLUS) }</i><small hidden={!has_words}>{ "in series" }</small></> };
         let look = Look { class: "plus series toolbar", label: format!("Add in series {side} {name}"), content };
         self.adding_button(format!("{side} {key}"), look, Some(place), addition)
@@ -147,7 +147,7 @@ impl Handles<'_> {
             Offer::Spares(spares) => {
                 let (_, on_press) = spares.iter().find(|(path, _)| *path == column.path)?;
                 Some(html! {
-                    <button {key} type="button" class={look.class} data-style={self.style(place)}
+                    <button {key} type="button" class={look.class} data-css={self.style(place)}
                         aria-label={format!("Add another {name}")} onclick={on_press.reform(|_| ())}>{ look.content }</button>
                 })
             }
@@ -183,7 +183,7 @@ impl Handles<'_> {
 
         html! {
             <button {key} type="button" class={classes!(look.class, is_previewed.then_some("previewed"))}
-                data-style={place.map(|place| self.style(place))} aria-label={look.label} {onclick} {onpointermove} {onfocus}
+                data-css={place.map(|place| self.style(place))} aria-label={look.label} {onclick} {onpointermove} {onfocus}
                 onpointerleave={on_press.reform(|_| Press::Point(None))} onblur={on_press.reform(|_| Press::Point(None))}>
                 { look.content }
             </button>
@@ -205,7 +205,7 @@ impl Handles<'_> {
         let depth = self.layout.groups.iter().filter(|outer| group.path.0.starts_with(&outer.path.0)).count();
 
         Some(html! {
-            <span key={format!("count {key} {depth}")} class="need toolbar" data-style={self.style(place)}>
+            <span key={format!("count {key} {depth}")} class="need toolbar" data-css={self.style(place)}>
                 <select aria-label={format!("How many of {name} must be up")} {onchange}>
                     { select_options(options, &k.to_string()) }
                 </select>
@@ -240,7 +240,7 @@ impl Handles<'_> {
 
         Some(html! {
             <button key={self.part_key(index)} type="button" class={classes!("part", is_invited.then_some("invited"))}
-                data-style={self.style(*place)} data-path={path_key(&part.at.path)} title={part.label.clone()}
+                data-css={self.style(*place)} data-path={path_key(&part.at.path)} title={part.label.clone()}
                 aria-label={label} aria-expanded={is_expanded} {onclick} {onkeydown}></button>
         })
     }

@@ -33,7 +33,7 @@ pub fn tools(handles: &Handles, part: &Part, anchor: Rect) -> Html {
     };
     html! {
         <div key="tools" class="part-tools toolbar" role="group" aria-label={format!("Tools for {}", part.label)}
-            data-style={handles.style(place)}>{ content }</div>
+            data-css={handles.style(place)}>{ content }</div>
     }
 }
 

@@ -1,5 +1,7 @@
 //! The words that several files of the availability lab share.
 
+pub mod figures;
+
 use faultline_model::reliability::availability::{ComponentResult, Evaluation};
 use faultline_model::reliability::block_diagram::{Block, Name, Rating, Spec};
 use faultline_model::reliability::mtbf::at_repair_time;

@@ -12,20 +12,20 @@ pub struct StyledProps {
     pub children: Html,
 }
 
-/// A box with a style, in which each element gets its `data-style` as its style.
+/// A box with a style, in which each element gets its `data-css` as its style.
 #[component]
 pub fn Styled(StyledProps { class, style, children }: &StyledProps) -> Html {
     let root = use_node_ref();
     let rendered = root.clone();
     use_effect(move || rendered.cast::<Element>().iter().for_each(apply_styles));
 
-    html! { <div ref={root} class={class.clone()} data-style={style}>{ children.clone() }</div> }
+    html! { <div ref={root} class={class.clone()} data-css={style}>{ children.clone() }</div> }
 }
 
 fn apply_styles(element: &Element) {
     // A drawing has its own coordinates.
     let Some(element) = element.dyn_ref::<HtmlElement>() else { return };
-    if let Some(style) = element.get_attribute("data-style") {
+    if let Some(style) = element.get_attribute("data-css") {
         element.style().set_css_text(&style);
     }
     std::iter::successors(element.first_element_child(), Element::next_element_sibling)

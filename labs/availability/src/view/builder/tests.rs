@@ -8,12 +8,12 @@ use proptest::prelude::*;
 
 use super::editor::{EditorState, Press, Preview};
 use super::edits::Addition;
-use crate::figures;
 use crate::picture::layout::{Layout, Room};
 use crate::picture::tree::{AllNeeded, PartRef};
 use crate::run::AvailabilityRun;
 use crate::run::gain::Standing;
 use crate::settings::AvailabilityConfig;
+use crate::strings::figures;
 
 const STARTS: [&str; 6] = [
     "d=web_server 99% > database 99%&mttr=6h&target=99.99",

@@ -12,11 +12,12 @@ use super::edits::Addition;
 use super::handles::Handles;
 use crate::picture::draw::{box_text, count, words};
 use crate::picture::layout::Layout;
+use crate::picture::metrics::Width;
 use crate::picture::text_fit::width_of;
 use crate::picture::tree::Header;
 use crate::run::gain::{Gain, Standing};
 use crate::settings::AvailabilityConfig;
-use crate::{figures, strings};
+use crate::strings::{self, figures};
 
 /// The distance of a card from what it belongs to, and from the picture's edge.
 const CLEARANCE: f64 = 6.0;
@@ -71,13 +72,11 @@ pub fn gain_card(handles: &Handles) -> Option<Html> {
             let anchor = ghost_place(handles, &preview.addition)?;
             Some(card(handles, "previewed", anchor, config, Gain { before: now, after: preview.standing }))
         }
-        (None, Some(Remark::Tapped(added, before))) => Some(card(
-            handles,
-            "tapped",
-            last_part(handles.layout, added)?,
-            config,
-            Gain { before: *before, after: now },
-        )),
+        // A phone has no free space for the card.
+        (None, Some(Remark::Tapped(added, before))) if handles.layout.metrics.width != Width::Narrow => {
+            let anchor = last_part(handles.layout, added)?;
+            Some(card(handles, "tapped", anchor, config, Gain { before: *before, after: now }))
+        }
         _ => None,
     }
 }
@@ -94,7 +93,7 @@ fn card(handles: &Handles, class: &'static str, anchor: Rect, config: &Availabil
     let width = width_of(&gained, 15.0).max(width_of(&result, 13.0)) + 20.0;
     let style = handles.style(place_beside(handles, anchor, (width, GAIN_HEIGHT)));
     html! {
-        <div key={format!("{class} {result}")} class={classes!("gain", class)} aria-hidden="true" data-style={style}>
+        <div key={format!("{class} {result}")} class={classes!("gain", class)} aria-hidden="true" data-css={style}>
             <b class={gain.class()}>{ dynamic_text(gained) }</b>{ " " }{ dynamic_text(result) }
         </div>
     }

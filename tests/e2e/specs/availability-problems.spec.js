@@ -39,7 +39,7 @@ test("Stays down is a setting, whose caption names the new measure, and which a 
   await lab.plus("parallel with web server").click();
   await lab.tabs.open("Settings");
   await lab.button("Stays down").click();
-  await expect(lab.caption).toHaveText(/^Without repair, the measure is reliability, not availability\. It is 82\.48\s% at 100\sh\.$/);
+  await expect(lab.caption).toHaveText(/^Without repair, the measure is reliability, not availability\. It is 82\.4771\s% at 100\sh\.$/);
   await expect(lab.button("Stays down")).toBeFocused();
   await lab.undo.click();
   await expect(lab.result).toContainText("Availability is 98.99 %");

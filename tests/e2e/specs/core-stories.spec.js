@@ -121,7 +121,7 @@ const STORIES = {
   },
 
   async availability(page, expectStep) {
-    const { story, crashButton, caption, year } = availabilityLab(page);
+    const { story, crashButton, caption, year, ledger } = availabilityLab(page);
     await expectStep(1, "Press either one to crash it.");
     await crashButton("web server").click();
     await expectStep(1, "They are in series");
@@ -132,7 +132,9 @@ const STORIES = {
     await story.follow("About 3.65 days a year");
     await expectStep(2, "roughly add up");
     await expect(story.verdict).toContainText("Answer: “About 7 days a year”.");
-    await expect(year).toBeVisible();
+    await expect(ledger).toContainText("3 d 16 h");
+    // A phone plays the year in the diagram only.
+    await expect(year).toBeVisible({ visible: page.viewportSize().width > SMALL_PHONE.width });
 
     await story.follow("Try worse parts");
     await expectStep(3, "How often are both up?");

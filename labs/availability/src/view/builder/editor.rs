@@ -215,17 +215,26 @@ pub fn use_editor(config: &AvailabilityConfig, on_change: Callback<AvailabilityC
     let preview =
         use_memo((config.clone(), state.pointed.clone()), |(config, pointed)| Preview::new(config, pointed.as_ref()?));
 
+    // Until the new scene has been rendered, a path names a block of the old one.
+    let to_focus = use_mut_ref(|| None::<BlockPath>);
+    let (pending, is_due) = (to_focus.clone(), to_focus.borrow().is_some());
+    use_effect(move || {
+        if let Some(path) = pending.borrow_mut().take_if(|_| is_due) {
+            browser::focus_after_render(part_selector(&path), browser::focus_into_view);
+        }
+    });
+
     let scene = config.clone();
     let on_press = Callback::from(move |press| {
         let Outcome { state, scene, focus } = latest.borrow().press(&scene, press);
+        if focus.is_some() {
+            to_focus.replace(focus);
+        }
         if latest.replace(state) != *latest.borrow() {
             update.force_update();
         }
         if let Some(scene) = scene {
             on_change.emit(scene);
-        }
-        if let Some(path) = focus {
-            browser::focus_after_render(part_selector(&path), browser::focus_into_view);
         }
     });
     Editor { config, state, preview, on_press }

@@ -1,6 +1,7 @@
 // Times the availability builder in headless Chromium, for `cargo xtask bench labs`. Times are in milliseconds.
 //
 //   node bench-builder.mjs <address>    from pointing at the last stage's "+", and from pressing it, to the next paint
+import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "@playwright/test";
 
 const N_ROUNDS = 24;
@@ -56,7 +57,7 @@ const browser = await chromium.launch({ executablePath: process.env.FAULTLINE_CH
 const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
 await page.goto(process.argv[2]);
 await page.waitForSelector("html[data-app=ready]");
-await page.waitForTimeout(SETTLE_MS);
+await sleep(SETTLE_MS);
 
 for (const [name, times] of Object.entries(await page.evaluate(rounds, { nRounds: N_ROUNDS, pauseMs: PAUSE_MS }))) {
   console.log(`${name} ${times.sort((a, b) => a - b)[N_ROUNDS / 2]}`);

@@ -43,6 +43,12 @@ pub fn diagram(layout: &Layout, labels: Labels, mark: &dyn Fn(&Part, Html) -> Ht
     let headers = layout.groups.iter().filter(|_| labels.counts);
     let weak_points = layout.columns.iter().filter(|column| column.is_one_part && labels.weak_points);
 
+    // With keys, a new component leaves the elements of the others as they are.
+    let keyed_part = |(part, place): &(Part, Rect)| {
+        let key = format!("{:?} {}", part.at.path.0, part.at.id());
+        html! { <g {key}>{ mark(part, component(part, *place, metrics)) }</g> }
+    };
+
     html! {
         <>
             <g>{ for stacks.map(stack) }</g>
@@ -54,7 +60,7 @@ pub fn diagram(layout: &Layout, labels: Labels, mark: &dyn Fn(&Part, Html) -> Ht
             </g>
             <g>{ for layout.causes.iter().map(|cause| cause_block(cause, metrics, labels)) }</g>
             <g>{ for headers.map(|group| header(group, metrics)) }</g>
-            <g>{ for layout.parts.iter().map(|(part, place)| mark(part, component(part, *place, metrics))) }</g>
+            <g>{ for layout.parts.iter().map(keyed_part) }</g>
             <g>{ for layout.folds.iter().map(|(centre, n)| words("soft", *centre, 14.0, format!("{n} more"))) }</g>
             <g>{ for weak_points.map(|column| weak_point(column, metrics)) }</g>
         </>

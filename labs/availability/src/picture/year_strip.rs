@@ -1,5 +1,7 @@
 //! One simulated year: the strip under the picture with its lanes of outages, and the clock that plays it.
 
+use std::rc::Rc;
+
 use faultline_lab_kit::controls::lockable::Lockable;
 use faultline_model::reliability::block_diagram::{Block, Name};
 use faultline_model::reliability::outages::{OutageTimeline, Simulation};
@@ -9,6 +11,7 @@ use faultline_platform::content::ViewOption;
 use faultline_platform::format::{pluralise, pluralise_large, two_unit_duration};
 use faultline_platform::local_date::MONTHS;
 use faultline_ui::icon::{self, icon};
+use faultline_ui::memo::{Deferred, Identity, Memo, MemoKey};
 use faultline_ui::size_watch::SizeWatch;
 use faultline_ui::widgets::{dynamic_text, hint};
 use faultline_viz::shapes::{coord, path, rounded_rect, view_box};
@@ -48,25 +51,37 @@ pub fn year_subject(context: &EditorContext) -> &'static str {
 /// The strip keeps `width` up to date. A narrow one is drawn anew, because scaling it would shrink its words.
 pub fn year_strip(
     context: &EditorContext,
-    run: &AvailabilityRun,
+    run: &Rc<AvailabilityRun>,
     playing_at: Option<Tick>,
     width: &UseStateHandle<f64>,
 ) -> Html {
     let set_width = width.setter();
     let on_resize = Callback::from(move |[room, _]: [f64; 2]| set_width.set(room.clamp(300.0, STRIP_WIDTH).floor()));
 
-    let mode = context.session.mode();
-    let chart = match &run.first_year {
-        Ok(year) => {
-            // The story is about the times at which two parts are down together.
-            let has_pair = mode.is_scripted() && year.instances.len() == 2;
-            let mut lanes = if has_pair { instance_lanes(year) } else { vec![selection_lane(context, year)] };
-            lanes.push(Lane { name: year_subject(context).to_owned(), timelines: vec![&year.system] });
-            year_chart(year, &lanes, **width, if mode.is_asking() { Some(Tick::ZERO) } else { playing_at })
-        }
-        Err(error) => hint(strings::refusal(&error.to_string())),
+    let (context, run, width) = (context.clone(), run.clone(), **width);
+    let selection = context.editor.state.selection.clone();
+    let memo_key = MemoKey::new((Identity::of(&run), context.session.mode().clone(), selection, playing_at, width));
+    let view = Callback::from(move |()| strip_chart(&context, &run, playing_at, width));
+    // After an edit, the diagram and its result are painted first.
+    let deferred = playing_at.is_none().then_some(Deferred { selector: ".year", is_playing: false });
+
+    html! {
+        <div id={STRIP_ID} class="year"><Memo {memo_key} {view} {deferred} /><SizeWatch id={STRIP_ID} {on_resize} /></div>
+    }
+}
+
+fn strip_chart(context: &EditorContext, run: &AvailabilityRun, playing_at: Option<Tick>, width: f64) -> Html {
+    let year = match &run.first_year {
+        Ok(year) => year,
+        Err(error) => return hint(strings::refusal(&error.to_string())),
     };
-    html! { <div id={STRIP_ID} class="year">{ chart }<SizeWatch id={STRIP_ID} {on_resize} /></div> }
+
+    // The story is about the times at which two parts are down together.
+    let mode = context.session.mode();
+    let has_pair = mode.is_scripted() && year.instances.len() == 2;
+    let mut lanes = if has_pair { instance_lanes(year) } else { vec![selection_lane(context, year)] };
+    lanes.push(Lane { name: year_subject(context).to_owned(), timelines: vec![&year.system] });
+    year_chart(year, &lanes, width, if mode.is_asking() { Some(Tick::ZERO) } else { playing_at })
 }
 
 pub fn instance_lanes(year: &Simulation) -> Vec<Lane<'_>> {

@@ -162,13 +162,12 @@ pub fn doubt(component: &ReadComponent) -> Option<String> {
     let Rating::Spec(Spec::Percent { up, .. }) = rating else { return None };
     let last = words[words.len() - 1];
     let is_low = *up < Decimal::from(50);
-    let suggests_failure = FAILURE_STEMS.iter().any(|stem| lower.contains(stem));
     let may_be_availability =
         last.parse().is_ok_and(|number: Decimal| (Decimal::from(50)..=Decimal::from(100)).contains(&number));
     // The number of `zone 1` and the letter of `disk B` can only be parts of a name.
     let ends_in_word = last.len() > 1 && last.starts_with(char::is_alphabetic);
 
-    let is_doubtful = is_low && (suggests_failure || has_spaces && ends_in_word)
+    let is_doubtful = is_low && (suggests_failure(&label) || has_spaces && ends_in_word)
         || has_spaces && (OTHER_QUANTITIES.contains(&last) || may_be_availability);
     (is_doubtful && !is_explicit).then(|| {
         let subject = if words.len() > 1 { label.rsplit_once(' ').map_or("", |(first, _)| first) } else { "disk" };
@@ -177,6 +176,11 @@ pub fn doubt(component: &ReadComponent) -> Option<String> {
              of failure, or `{label} up {up}%` to keep this reading"
         )
     })
+}
+
+pub fn suggests_failure(text: &str) -> bool {
+    let lower = text.to_lowercase();
+    FAILURE_STEMS.iter().any(|stem| lower.contains(stem))
 }
 
 fn describes_structure(words: &[&str]) -> bool {

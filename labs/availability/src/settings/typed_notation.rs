@@ -57,7 +57,10 @@ pub fn format(diagram: &Diagram) -> String {
 fn without_doubt(component: &str) -> String {
     let before_percentage = component.find('%').and_then(|sign| component[..sign].rfind(' '));
     match before_percentage {
-        Some(at) if is_doubtful(component) => format!("{} up{}", &component[..at], &component[at..]),
+        // A formatted name has no spaces, so only a word of failure can raise a doubt. Reading it back is slow.
+        Some(at) if rating_words::suggests_failure(component) && is_doubtful(component) => {
+            format!("{} up{}", &component[..at], &component[at..])
+        }
         _ => component.to_owned(),
     }
 }

@@ -121,7 +121,7 @@ pub fn place_beside(handles: &Handles, anchor: Rect, size: Point) -> Rect {
     }
 
     let obstacles = obstacles(handles);
-    let in_view = handles.in_view;
+    let in_view = (handles.in_view)();
     let inside =
         |at: f64, length: f64, [from, to]: [f64; 2]| at.min(to - length / 2.0 - 3.0).max(from + length / 2.0 + 3.0);
     let rated = offsets.into_iter().map(|((dx, dy), far)| {

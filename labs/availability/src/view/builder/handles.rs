@@ -17,7 +17,6 @@ use super::{Drawing, Offer, floating, tools};
 use crate::picture::draw::count;
 use crate::picture::layout::{Column, Group, Layout};
 use crate::picture::tree::{Header, Part};
-use crate::run::crashes::single_points_of_failure;
 use crate::run::stages::stage_name;
 use crate::strings;
 
@@ -36,10 +35,12 @@ fn path_key(path: &BlockPath) -> String {
 pub struct Handles<'a> {
     pub layout: &'a Layout,
     /// The part of the picture that has not been scrolled away.
-    pub in_view: Rect,
+    pub in_view: &'a dyn Fn() -> Rect,
     pub editor: &'a Editor,
     pub drawing: &'a Drawing,
     pub offer: &'a Offer,
+    /// The single points of failure.
+    pub weak_points: &'a [Name],
     /// Where the pointer pressed a "+" last, until it moves on.
     pub pressed_at: Rc<RefCell<Option<Point>>>,
 }
@@ -49,11 +50,7 @@ impl Handles<'_> {
     pub fn view(&self) -> Html {
         let columns = &self.layout.columns;
         let is_editing = *self.offer == Offer::Editing;
-        let weak_points = if self.drawing.labels.weak_points {
-            single_points_of_failure(&self.editor.config.diagram)
-        } else {
-            Vec::new()
-        };
+        let weak_points = if self.drawing.labels.weak_points { self.weak_points } else { &[] };
 
         let mut handles = Vec::new();
         handles.extend(is_editing.then(|| self.wire_plus(0)));
@@ -65,7 +62,7 @@ impl Handles<'_> {
             for (index, (part, place)) in
                 self.layout.parts.iter().enumerate().filter(|(_, it)| is_inside(&it.0.at.path))
             {
-                handles.extend(self.part(index, &weak_points));
+                handles.extend(self.part(index, weak_points));
                 let has_tools = is_editing && self.editor.state.has_tools_at(&part.at);
                 handles.extend(has_tools.then(|| tools::tools(self, part, *place)));
             }

@@ -16,6 +16,7 @@ use std::rc::Rc;
 
 use faultline_model::reliability::block_diagram::{BlockPath, Name};
 use faultline_platform::browser;
+use faultline_ui::memo::{Identity, memo};
 use faultline_ui::size_watch::SizeWatch;
 use faultline_ui::viewport::Viewport;
 use faultline_viz::shapes::{Point, Rect, coord, view_box};
@@ -31,6 +32,7 @@ use crate::picture::ledger::{self, Reveal, ledger};
 use crate::picture::metrics::Width;
 use crate::picture::static_view::CLASS;
 use crate::picture::tree::{AllNeeded, Part, PartRef};
+use crate::run::crashes::single_points_of_failure;
 use crate::run::stages::Stages;
 use crate::settings::AvailabilityConfig;
 
@@ -101,9 +103,10 @@ pub fn Builder(BuilderProps { editor, drawing, offer, viewport }: &BuilderProps)
     let filled = if is_editable { USUAL_ROOM } else { room.ample_size(&drawing.config) };
     let zoom = (room.size.0 / filled.0).min(room.size.1 / filled.1).clamp(1.0, ZOOM_MAX);
     let size = ((room.size.0 / zoom).floor(), (room.size.1 / zoom).floor());
-    let layout = Layout::new(&drawing.config, &Room { size, ..room });
-    let in_view = part_in_view(&scroller, &layout, size, zoom);
-    let handles = Handles { layout: &layout, in_view, editor, drawing, offer, pressed_at };
+    let layout = use_memo((drawing.config.clone(), Room { size, ..room }), |(config, room)| Layout::new(config, room));
+    let weak_points = use_memo(editor.config.clone(), |config| single_points_of_failure(&config.diagram));
+    let in_view = &|| part_in_view(&scroller, &layout, size, zoom);
+    let handles = Handles { layout: &layout, in_view, editor, drawing, offer, weak_points: &weak_points, pressed_at };
 
     // A diagram that would be illegible in the room pans instead.
     let length =
@@ -113,11 +116,11 @@ pub fn Builder(BuilderProps { editor, drawing, offer, viewport }: &BuilderProps)
     let class = classes!("board", room.width.pick("wide", "medium", "narrow"), is_editable.then_some("editable"));
 
     html! {
-        <div id={ID} ref={scroller} class="builder" data-setting="d down"
+        <div id={ID} ref={&scroller} class="builder" data-setting="d down"
             onkeydown={on_escape(editor)} onclick={on_background(editor)}>
             <Styled {class} {style}>
                 <svg class={CLASS} aria-hidden="true" viewBox={view_box(layout.size)}>
-                    { picture(&layout, editor, drawing) }
+                    { picture(layout.clone(), editor, drawing) }
                     <g>{ for floating::ghost(&handles) }</g>
                 </svg>
                 { handles.view() }
@@ -156,16 +159,20 @@ fn room(size: Point, drawing: &Drawing, offer: &Offer) -> Room {
     }
 }
 
-fn picture(layout: &Layout, editor: &Editor, drawing: &Drawing) -> Html {
-    let selection = editor.selected().map(|(path, _)| path);
-    let mark = |part: &Part, drawn: Html| {
-        let is_selected = selection.is_some_and(|path| part.at.path.0.starts_with(&path.0));
-        let is_lit = drawing.lit.contains(&part.at.name);
-        html! { <g class={classes!(is_selected.then_some("selected"), is_lit.then_some("lit"))}>{ drawn }</g> }
-    };
-    let ledger = drawing.ledger.as_ref().map(|it| ledger(layout, &drawing.config, drawing.stages.as_deref(), it));
+/// Draws everything that a preview leaves as it is.
+fn picture(layout: Rc<Layout>, editor: &Editor, drawing: &Drawing) -> Html {
+    let selection = editor.selected().map(|(path, _)| path.clone());
+    memo((Identity::of(&layout), selection, drawing.clone()), move |(_, selection, drawing)| {
+        let layout = &*layout;
+        let mark = |part: &Part, drawn: Html| {
+            let is_selected = selection.as_ref().is_some_and(|path| part.at.path.0.starts_with(&path.0));
+            let is_lit = drawing.lit.contains(&part.at.name);
+            html! { <g class={classes!(is_selected.then_some("selected"), is_lit.then_some("lit"))}>{ drawn }</g> }
+        };
+        let ledger = drawing.ledger.as_ref().map(|it| ledger(layout, &drawing.config, drawing.stages.as_deref(), it));
 
-    html! { <>{ ana(layout, drawing.is_up) }{ diagram(layout, drawing.labels, &mark) }<g>{ for ledger }</g></> }
+        html! { <>{ ana(layout, drawing.is_up) }{ diagram(layout, drawing.labels, &mark) }<g>{ for ledger }</g></> }
+    })
 }
 
 /// Returns the key handler with which Escape ends a preview or the selection.

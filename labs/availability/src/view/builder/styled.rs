@@ -22,12 +22,14 @@ pub fn Styled(StyledProps { class, style, children }: &StyledProps) -> Html {
     html! { <div ref={root} class={class.clone()} data-css={style}>{ children.clone() }</div> }
 }
 
-fn apply_styles(element: &Element) {
-    // A drawing has its own coordinates.
-    let Some(element) = element.dyn_ref::<HtmlElement>() else { return };
-    if let Some(style) = element.get_attribute("data-css") {
+fn apply_styles(root: &Element) {
+    let inside = root.query_selector_all("[data-css]").into_iter().flat_map(|list| list.values().into_iter().flatten());
+    let elements = inside.chain([root.into()]).map(JsCast::unchecked_into::<HtmlElement>);
+
+    for element in elements {
+        let Some(style) = element.get_attribute("data-css") else { continue };
         element.style().set_css_text(&style);
+        // Yew sets the attribute again only when its value changes, so an element that stays is not restyled.
+        let _ = element.remove_attribute("data-css");
     }
-    std::iter::successors(element.first_element_child(), Element::next_element_sibling)
-        .for_each(|it| apply_styles(&it));
 }

@@ -31,9 +31,8 @@ const EXAMPLES: [(&str, &str); 10] = [
     ("bridge (a 90% | b 90% | c 90% | d 90% | e 90%)", "lines a–c and b–d, joined by e"),
 ];
 
-const DIAGRAM_HINT: &str = "In the picture, Up and Down visit every block, Left and Right follow the wires, and Page \
-    Up selects the group. Enter goes to the toolbar and Esc closes it. Alt with an arrow key moves the selection, and \
-    Delete removes it.";
+const DIAGRAM_HINT: &str = "In the picture, Tab visits every component and every “+”. Enter opens a component’s tools, \
+    which come next, and Esc closes them. Delete removes the component.";
 
 /// Renders the text field and the examples. Invalid text keeps the last valid diagram and marks the error.
 pub fn notation_panel(context: &EditorContext) -> Html {

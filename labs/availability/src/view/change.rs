@@ -1,6 +1,8 @@
 //! Says what has changed between two scenes, whichever control has changed it. Names stand between asterisks. Pure.
 
-use faultline_model::reliability::block_diagram::{Block, Diagram, Name};
+use std::cmp::Ordering;
+
+use faultline_model::reliability::block_diagram::{Block, BlockAt, Diagram, Name};
 use faultline_model::reliability::mission::hours;
 use faultline_model::statistics::probability::Probability;
 use faultline_platform::digits::in_hours;
@@ -37,7 +39,7 @@ pub fn what_changed(before: &AvailabilityConfig, after: &AvailabilityConfig) -> 
     }
 
     match recounted(old, new) {
-        Some((name, (k, n))) => format!("If *{name}* needs {k} of {n}"),
+        Some(sentence) => sentence,
         None if old != new => "With this diagram".to_owned(),
         None if after.beta.digits() == 0 => "If replicas fail independently".to_owned(),
         None => format!(
@@ -85,15 +87,24 @@ fn only_in(one: &Diagram, other: &Diagram) -> Vec<Name> {
     one.names().into_iter().filter(|name| other.spec(name).is_none()).collect()
 }
 
-/// Returns the first redundant group whose k or n has changed.
-fn recounted(old: &Diagram, new: &Diagram) -> Option<(String, (usize, usize))> {
-    let mut groups = new.blocks().into_iter().filter(|at| !matches!(at.block, Block::Series(_) | Block::Component(_)));
-    let group = groups.find(|at| {
-        old.block(&at.path).is_some_and(|before| {
-            before.drawn_components() == at.block.drawn_components() && k_of_n(before) != k_of_n(at.block)
-        })
-    })?;
-    Some((stage_name(group.block), k_of_n(group.block)))
+/// Says how the k or the n of the first redundant group has changed.
+fn recounted(old: &Diagram, new: &Diagram) -> Option<String> {
+    new.blocks().into_iter().find_map(|BlockAt { path, block }| {
+        let before = old.block(&path).filter(|before| before.drawn_components() == block.drawn_components())?;
+        if [before, block].iter().any(|it| matches!(it, Block::Series(_))) {
+            return None;
+        }
+
+        let name = stage_name(block);
+        let ((old_k, old_n), (k, n)) = (k_of_n(before), k_of_n(block));
+        match n.cmp(&old_n) {
+            Ordering::Greater if new.as_standby(block).is_some() && n == old_n + 1 => {
+                Some(format!("With one more [cold spare](term:cold-standby) for *{name}*"))
+            }
+            Ordering::Equal => (k != old_k).then(|| format!("If the *{name}* group needs {k} of {n}")),
+            _ => Some(format!("With {n} of *{name}* instead of {old_n}")),
+        }
+    })
 }
 
 #[cfg(test)]
@@ -113,8 +124,10 @@ mod tests {
             ("a 9%", "b 9%", "With *b* in place of *a*"),
             ("a 9% > b 9%", "a 9% > b 8%", "With *b* at 8 %"),
             ("a 9% > b 9%", "a 8% > b 8%", "With *all components* at 8 %"),
-            ("a 9%", "1 of 2 a 9%", "If *a* needs 1 of 2"),
-            ("db1 9% | db2 9%", "2 of (db1 9% | db2 9%)", "If *db* needs 2 of 2"),
+            ("a 9%", "1 of 2 a 9%", "With 2 of *a* instead of 1"),
+            ("2 of 4 a 9%", "2 of 3 a 9%", "With 3 of *a* instead of 4"),
+            ("standby 2 a mttf 9h", "standby 3 a mttf 9h", "With one more cold spare for *a*"),
+            ("db1 9% | db2 9%", "2 of (db1 9% | db2 9%)", "If the *db* group needs 2 of 2"),
             ("a 9% > b 9%", "b 9% > a 9%", "With this diagram"),
             ("a 9% | b 9%", "a 9% | b 9%&beta=5", "If 5 % of a replica’s downtime has a common cause"),
         ] {

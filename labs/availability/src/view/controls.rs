@@ -20,8 +20,8 @@ use yew::prelude::*;
 
 use super::builder::editor::{Press, filtered};
 use super::context::EditorContext;
-use crate::run::AvailabilityRun;
 use crate::run::stages::stage_name;
+use crate::run::{AvailabilityRun, is_redundant};
 use crate::settings::AvailabilityConfig;
 use crate::strings;
 
@@ -41,7 +41,9 @@ fn beta_dial(context: &EditorContext, run: &AvailabilityRun) -> Html {
     let has_group = run.exact.as_ref().is_ok_and(|exact| !exact.groups.is_empty());
     let obstacle = match session.config.excludes_beta() {
         Some(_) => Some("not with standby"),
-        None => (!has_group && beta == Decimal::ZERO).then_some("no replicas"),
+        None if has_group || beta != Decimal::ZERO => None,
+        None if session.config.diagram.blocks().iter().any(|at| is_redundant(at.block)) => Some("not for branches"),
+        None => Some("no replicas"),
     };
 
     let n_reached = BETAS.iter().filter(|stop| parse_builtin::<Decimal>(&stop.to_string()) <= beta).count();

@@ -23,6 +23,11 @@ fn is_same_system(one: &AvailabilityConfig, other: &AvailabilityConfig) -> bool 
     (&one.diagram, one.beta, one.mission) == (&other.diagram, other.beta, other.mission)
 }
 
+/// Returns whether two scenes have a component in common. An example that is loaded has none, and so gains nothing.
+fn is_related(one: &AvailabilityConfig, other: &AvailabilityConfig) -> bool {
+    one.diagram.names().iter().any(|name| other.diagram.spec(name).is_some())
+}
+
 /// Returns the trail. `now` is the standing of the scene on screen.
 #[hook]
 pub fn use_trail(session: &Session<AvailabilityConfig>, now: Option<Standing>) -> Trail {
@@ -49,7 +54,8 @@ pub fn use_trail(session: &Session<AvailabilityConfig>, now: Option<Standing>) -
     }
 
     let scenes: Vec<&AvailabilityConfig> = session.state.earlier_scenes().collect();
-    let changed = scenes.first().filter(|before| session.state.cause == Cause::Edit && !is_same_system(before, config));
+    let edited = scenes.first().filter(|_| session.state.cause == Cause::Edit);
+    let changed = edited.filter(|before| is_related(before, config) && !is_same_system(before, config));
     Trail {
         earlier: systems_since_opening(config, &scenes).into_iter().filter_map(standing).collect(),
         changed_from: changed.and_then(|before| Some(((*before).clone(), standing(before)?))),
@@ -65,7 +71,8 @@ fn systems_since_opening<'a>(
     let mut systems = Vec::new();
     let mut later = present;
     for scene in earlier {
-        if is_same_system(later, opening) || !scene.has_measure_of(present) || systems.len() == TRAIL_MAX {
+        let is_comparable = scene.has_measure_of(present) && is_related(scene, later);
+        if is_same_system(later, opening) || !is_comparable || systems.len() == TRAIL_MAX {
             break;
         }
         if !is_same_system(scene, later) {
@@ -81,14 +88,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_crash_adds_nothing_to_the_trail_and_starting_again_clears_it() {
+    fn a_crash_adds_nothing_to_the_trail_and_starting_again_or_another_system_clears_it() {
         let trail = |queries: &[&str]| {
             let scenes: Vec<AvailabilityConfig> = queries.iter().map(|query| scene::parse(query)).collect();
             let earlier: Vec<_> = scenes[1..].iter().collect();
             systems_since_opening(&scenes[0], &earlier).iter().map(|it| it.diagram.to_string()).collect::<Vec<_>>()
         };
-        assert_eq!(trail(&["d=c 9%", "d=b 9%&down=b", "d=b 9%", "d=a 9%"]), ["b 9%", "a 9%"]);
-        assert_eq!(trail(&["d=c 9%", "d=a 9%", "d=b 9%", "d=a 9%"]), ["a 9%"]);
-        assert!(trail(&["d=a 9%", "d=b 9%", "d=a 9%"]).is_empty());
+        assert_eq!(trail(&["d=a 3%", "d=a 2%&down=a", "d=a 2%", "d=a 1%"]), ["a 2%", "a 1%"]);
+        assert_eq!(trail(&["d=a 3%", "d=a 1%", "d=a 2%", "d=a 1%"]), ["a 1%"]);
+        assert!(trail(&["d=a 1%", "d=a 2%", "d=a 1%"]).is_empty());
+        assert_eq!(trail(&["d=b 2%", "d=b 1%", "d=a 1%"]), ["b 1%"]);
     }
 }

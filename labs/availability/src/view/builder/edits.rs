@@ -54,7 +54,7 @@ pub fn apply(diagram: &Diagram, edit: &Edit) -> Result<Edited, String> {
     | Edit::Move { path, .. } = edit
         && diagram.enclosing_bridge(path).is_some()
     {
-        return Err("a bridge has exactly five components. Select the whole bridge under “More”".to_owned());
+        return Err("a bridge has exactly five components. To change the whole bridge, press “More” and then “Select its group”".to_owned());
     }
     within_limits(diagram, diagram.apply(edit).map_err(|error| error.to_string())?)
 }

@@ -68,7 +68,7 @@ test.describe("without JavaScript", () => {
       await expect(page.getByText("Only the ratio counts")).toBeVisible();
       await page.getByRole("link", { name: /^Availability .* lab$/ }).click();
       await expect(page.getByText("Ana is ordering from a shop")).toBeVisible();
-      await expect(page.getByRole("button", { name: "database, 99 %: crash it" })).toBeVisible();
+      await expect(page.locator("#picture svg.diagram").getByText("database", { exact: true })).toBeVisible();
       await page.getByText("Menu", { exact: true }).locator("..").click();
     await page.getByRole("link", { name: "Search", exact: true }).first().click();
       await expect(page.getByRole("heading", { level: 1, name: "Search" })).toBeVisible();

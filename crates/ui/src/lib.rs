@@ -1,6 +1,7 @@
 //! Widgets and UI helpers shared by pages and labs. Nothing here depends on a protocol or a lab.
 
 pub mod brand;
+pub mod callback;
 pub mod dialog;
 pub mod evidence_link;
 pub mod follow_up;

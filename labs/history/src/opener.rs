@@ -7,6 +7,7 @@ use faultline_platform::browser;
 use faultline_platform::file_import::history::{BYTES_MAX, Choices, TOO_LARGE};
 use faultline_platform::file_import::read_bytes;
 use faultline_platform::query_values::parse_builtin;
+use faultline_ui::callback::filtered;
 use faultline_ui::widgets::{error_message, hint};
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
@@ -109,10 +110,10 @@ fn Opener(OpenerProps { dropped, on_close }: &OpenerProps) -> Html {
         input.set_value("");
     });
     let close = on_close.reform(|()| None);
-    let on_escape = close.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+    let on_escape = filtered(&close, |event: KeyboardEvent| (event.key() == "Escape").then_some(()));
 
     html! {
-        <section class="panel history-opener" aria-label={TITLE} onkeydown={move |event| { on_escape.emit(event); }}>
+        <section class="panel history-opener" aria-label={TITLE} onkeydown={on_escape}>
             <div class="sheet-row">
                 <h2 class="push-right">{ TITLE }</h2>
                 { action_button("plain", "Close", Some(close)) }

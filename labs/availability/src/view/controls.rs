@@ -12,13 +12,14 @@ use faultline_model::units::tick::Period;
 use faultline_platform::format::capitalised;
 use faultline_platform::number::Quantity;
 use faultline_platform::query_values::{parse_builtin, parse_percent};
+use faultline_ui::callback::filtered;
 use faultline_ui::slider::{Slider, slider};
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{dynamic_text, select};
 use yew::prelude::*;
 
-use super::builder::editor::{Press, filtered};
+use super::builder::editor::Press;
 use super::context::EditorContext;
 use crate::run::stages::stage_name;
 use crate::run::{AvailabilityRun, is_redundant};

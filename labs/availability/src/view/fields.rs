@@ -11,13 +11,14 @@ use faultline_model::reliability::block_diagram::{
 use faultline_platform::browser;
 use faultline_platform::number::Quantity;
 use faultline_platform::query_values::parse_count;
+use faultline_ui::callback::filtered;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::text_field::{InputValue, TextField, Validator, error_sentence};
 use faultline_ui::undo_step::UndoStep;
 use faultline_ui::widgets::{hint, placeholder, select, tool_button};
 use yew::prelude::*;
 
-use super::builder::editor::{Press, filtered};
+use super::builder::editor::Press;
 use super::builder::edits::{Addition, apply};
 use super::builder::handles::part_selector;
 use super::context::EditorContext;

@@ -10,11 +10,12 @@ use faultline_model::units::tick::Tick;
 use faultline_platform::content::{Exercise, ViewOption};
 use faultline_platform::embed;
 use faultline_platform::format::fixed;
+use faultline_ui::callback::filtered;
 use faultline_ui::undo_step::UndoStep;
 use faultline_ui::viewport::Viewport;
 use yew::prelude::*;
 
-use super::builder::editor::{Press, Preview, filtered, with_crash};
+use super::builder::editor::{Press, Preview, with_crash};
 use super::builder::edits::Addition;
 use super::builder::{Builder, Drawing, Offer};
 use super::context::EditorContext;

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_model::sim::scenario::Action;
 use faultline_model::units::tick::Tick;
 use faultline_platform::browser;
+use faultline_ui::callback::filtered;
 use faultline_ui::icon::icon;
 use faultline_ui::lazy::RenderFn;
 use faultline_ui::memo::memo;
@@ -174,10 +175,10 @@ pub fn server_menu(&MenuProps { server, names, ref actions, ref on_press }: &Men
         html! { <button type="button" {onclick}>{ icon(path) }{ name }</button> }
     };
     let close = on_press.reform(move |()| Press::Menu(Participant::Server(server)));
-    let onkeydown = close.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+    let onkeydown = filtered(&close, |event: KeyboardEvent| (event.key() == "Escape").then_some(()));
     let title = format!("More faults for {}", names.server(server));
     html! {
-        <div class="server-menu" role="group" aria-label={title.clone()} onkeydown={move |event| { onkeydown.emit(event); }}>
+        <div class="server-menu" role="group" aria-label={title.clone()} {onkeydown}>
             <p>{ title }</p>
             { for actions.iter().cloned().map(button) }
             <button type="button" class="plain" onclick={close.reform(|_| ())}>{ "Close" }</button>

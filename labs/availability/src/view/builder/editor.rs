@@ -239,9 +239,3 @@ pub fn use_editor(config: &AvailabilityConfig, on_change: Callback<AvailabilityC
     });
     Editor { config, state, preview, on_press }
 }
-
-/// Returns a handler that passes on whatever `meaning` makes of its event, if anything.
-pub fn filtered<E, T: 'static>(to: &Callback<T>, meaning: impl Fn(E) -> Option<T> + 'static) -> Callback<E> {
-    let to = to.clone();
-    Callback::from(move |event| meaning(event).into_iter().for_each(|value| to.emit(value)))
-}

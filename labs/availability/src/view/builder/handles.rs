@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_model::reliability::block_diagram::{BlockPath, Edit, Name};
+use faultline_ui::callback::filtered;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::widgets::select_options;
 use faultline_viz::shapes::{Point, Rect, distance};
@@ -11,7 +12,7 @@ use web_sys::wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::editor::{Editor, Press, filtered};
+use super::editor::{Editor, Press};
 use super::edits::Addition;
 use super::{Drawing, Offer, floating, tools};
 use crate::picture::draw::count;

@@ -3,13 +3,14 @@
 use faultline_model::reliability::block_diagram::name::NAME_CHARS_MAX;
 use faultline_model::reliability::block_diagram::{Block, Diagram};
 use faultline_platform::browser;
+use faultline_ui::callback::filtered;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::widgets::dynamic_text;
 use faultline_viz::shapes::Rect;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::editor::{Press, filtered};
+use super::editor::Press;
 use super::edits::Addition;
 use super::floating::place_beside;
 use super::handles::{Handles, Look};

@@ -28,7 +28,7 @@ use web_sys::Blob;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-pub use self::encoding::{DecodeError, decode, normalise_line_endings, plain_text};
+pub use self::encoding::{DecodeError, code_block, decode, normalise_line_endings, plain_text, to_nfc};
 use crate::browser;
 
 /// Marks the start of a sheet in a converted workbook. The sheet's name follows, then its table on the next line.
@@ -134,7 +134,7 @@ pub const IMPORTERS: Importers = Importers {
     first_sheet: |file| Box::pin(convert_workbook(file, first_sheet)),
     all_sheets: |file| Box::pin(convert_workbook(file, |text| text)),
     decode,
-    text: |bytes| table_text(bytes).map(encoding::to_nfc),
+    text: |bytes| Ok(to_nfc(plain_text(bytes)?)),
     backup: |bytes| delimited::normalise_backup(table_text(bytes)?),
     keys: key_list::detect_layout,
 };

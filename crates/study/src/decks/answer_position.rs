@@ -69,7 +69,7 @@ mod tests {
     const AIKEN: &str = include_str!("../../../../tests/samples/deck-both-a-and-b.txt");
 
     fn import(text: &str) -> ParsedDeck {
-        spreadsheet::parse(text, ImportOptions::default()).expect("a deck")
+        format::parse(text, ImportOptions::default()).expect("a deck")
     }
 
     /// Returns the first card's choices, and asserts that every round asks them in that order.

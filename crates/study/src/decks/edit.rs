@@ -12,6 +12,8 @@ use super::{ID_MAX, N_CARDS_MAX, Position, UserDeck, slug};
 /// One edit to a deck.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Edit {
+    /// Sets the deck's title.
+    Rename(String),
     /// Sets a card's texts. The draft is the card as it was when editing began.
     Rewrite(CardDraft, CardTexts),
     /// Adds a card with a question and an answer.
@@ -42,6 +44,11 @@ impl Edit {
     /// See `EditResult`.
     pub fn apply(&self, deck: &mut UserDeck) -> EditResult {
         match self {
+            Edit::Rename(title) if title.trim().is_empty() => Err("the deck needs a name; type one".to_owned()),
+            Edit::Rename(title) => {
+                deck.title = super::clean_title(title);
+                Ok(SAVED)
+            }
             Edit::Rewrite(before, texts) => rewrite(deck, before, texts),
             Edit::Add([question, answer]) => {
                 add(deck, deck.cards.len(), recall_card(question, answer)?)?;

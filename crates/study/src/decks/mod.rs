@@ -24,7 +24,7 @@ mod edit;
 #[cfg(test)]
 mod file_tests;
 pub mod import;
-mod inline_markdown;
+pub mod inline_markdown;
 pub mod matching;
 mod numeric_card;
 mod reimport;
@@ -36,11 +36,11 @@ pub use card_texts::CardTexts;
 pub use collection::DeckCollection;
 pub use edit::Edit;
 use faultline_model::units::prng::short_hash;
-use faultline_platform::file_import::{ImportBlocked, ImportOptions};
+use faultline_platform::file_import::{ImportBlocked, ImportOptions, code_block};
 pub use faultline_platform::file_import::{ImportError, Position, TEXT_MAX};
 pub use reimport::{has_most_cards_of, reuse_ids};
 pub use storage::{DecksHandle, last_topics, may_have_decks, read_topics, unsaved_text, use_decks};
-pub use topic::{deck_to_topic, standalone_cards, topic_to_deck};
+pub use topic::{card_to_draft, deck_to_topic, standalone_cards, topic_to_deck};
 
 pub use crate::progress::StorageStatus;
 
@@ -73,25 +73,46 @@ pub struct UserDeck {
     pub cards: Vec<CardDraft>,
 }
 
-/// Parses a deck file. It is TOML if its name or content says so, and otherwise a table or a list of questions.
+/// Parses a deck file or notes. It is TOML if its name or content says so.
 ///
 /// # Errors
 /// Fails if the file is a backup, or if it is ambiguous and the user has to choose an interpretation.
 pub fn parse(name: &str, text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+    let whole = parse_as_it_is(name, text, options);
+
+    // A chatbot wraps a deck in a code block. In notes, a code block is part of an answer.
+    let Some(block) = code_block(text) else { return whole };
+    let n_lines_above = block.lines().take_while(|line| line.is_empty()).count();
+    let block_lines = n_lines_above..=block.lines().count() + 1;
+    let has_card_outside = |deck: &ParsedDeck| deck.card_lines.iter().any(|line| !block_lines.contains(line));
+    let is_deck = |deck: &ParsedDeck| deck.is_from_notes || deck.n_errors == 0;
+    if whole.as_ref().is_ok_and(|deck| is_deck(deck) && has_card_outside(deck)) {
+        return whole;
+    }
+    parse_as_it_is(name, &block, options)
+}
+
+fn parse_as_it_is(name: &str, text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     // A spreadsheet may have quoted the first cell.
     if text.trim_start_matches('"').starts_with(crate::progress::BACKUP_FORMAT) {
         return Err(ImportBlocked::Invalid(
-            "It is a backup, not a deck. Import it on the Quiz page, under “Settings and backup”.",
+            "It is a backup, not a deck. Import it on the Quiz page, under “Change”, “Settings and backup”.",
         ));
     }
 
     let has_toml_extension = name.rsplit_once('.').is_some_and(|(_, extension)| extension.eq_ignore_ascii_case("toml"));
-    if has_toml_extension
-        || text.lines().any(|line| line.trim_start().starts_with(crate::decks::import::toml::CARDS_HEADER))
-    {
-        return Ok(crate::decks::import::toml::parse(text));
+    if has_toml_extension || text.lines().any(|line| line.trim_start().starts_with(import::toml::CARDS_HEADER)) {
+        return Ok(import::toml::parse(text));
     }
-    crate::decks::import::spreadsheet::parse(text, options)
+    import::format::parse(text, options)
+}
+
+/// A question without an answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Unanswered {
+    pub question: String,
+    /// One-based.
+    pub line: usize,
 }
 
 /// The result of parsing a deck file.
@@ -103,6 +124,11 @@ pub struct ParsedDeck {
     pub title: Option<String>,
     /// The valid cards, in file order.
     pub cards: Vec<CardDraft>,
+    /// The line on which each of them starts, from 1.
+    pub card_lines: Vec<usize>,
+    pub unanswered: Vec<Unanswered>,
+    /// The lines of notes that belong to no question.
+    pub outside_lines: Vec<usize>,
     /// Errors for the invalid cards, up to [`N_ERRORS_MAX`].
     pub errors: Vec<ImportError>,
     /// Total number of errors, including those not listed.
@@ -111,16 +137,31 @@ pub struct ParsedDeck {
     pub notes: Vec<String>,
     /// Whether the file has more than [`N_CARDS_MAX`] cards, so that the rest of it is left out.
     is_cut_off: bool,
+    is_from_notes: bool,
+    /// Whether notes have Markdown headings or rules.
+    has_sections: bool,
 }
 
 impl ParsedDeck {
+    /// Counts the cards and the questions that were skipped.
+    pub fn n_questions(&self) -> usize {
+        self.cards.len() + self.n_skipped()
+    }
+
+    pub fn n_skipped(&self) -> usize {
+        self.unanswered.len() + self.n_errors
+    }
+
     /// Adds a card or records its error. `position` is where the card starts.
     fn push_card(&mut self, card: Result<CardDraft, ImportError>, position: Position) {
         if self.cards.len() == N_CARDS_MAX {
             return self.cut_off(position);
         }
         match card.and_then(|card| self.admit(card, position)) {
-            Ok(card) => self.cards.push(card),
+            Ok(card) => {
+                self.cards.push(card);
+                self.card_lines.push(position.line);
+            }
             Err(error) => self.push_error(error),
         }
     }
@@ -170,12 +211,15 @@ impl ParsedDeck {
     /// Builds the deck. A missing id or title is derived from the file name.
     pub fn into_deck(self, file_name: &str, at: u64) -> UserDeck {
         let stem = file_name.rsplit_once('.').map_or(file_name, |(stem, _)| stem).trim();
-        let title = card_draft::one_line(&printable(self.title.as_deref().unwrap_or(stem)));
-        let title: String = title.chars().take(TITLE_MAX).collect();
-        let title = if title.is_empty() { "My deck".to_owned() } else { title };
+        let title = clean_title(self.title.as_deref().unwrap_or(stem));
+        let title = if title.is_empty() { "My notes".to_owned() } else { title };
         let id = self.id.unwrap_or_else(|| slug(if stem.is_empty() { &title } else { stem }, DECK_ID_MAX));
         UserDeck { id, at, title, cards: self.cards }
     }
+}
+
+fn clean_title(typed: &str) -> String {
+    card_draft::one_line(&printable(typed)).chars().take(TITLE_MAX).collect()
 }
 
 impl UserDeck {
@@ -233,7 +277,7 @@ mod tests {
         assert_eq!((deck(named.clone(), "y.toml").id, deck(named, "y.toml").title), ("x".into(), "The X".into()));
         let unnamed = deck(ParsedDeck::default(), "Week 3.final.csv");
         assert_eq!((unnamed.id.as_str(), unnamed.title.as_str()), ("week-3-final", "Week 3.final"));
-        assert_eq!(deck(ParsedDeck::default(), "").title, "My deck");
+        assert_eq!(deck(ParsedDeck::default(), "").title, "My notes");
     }
 
     proptest! {

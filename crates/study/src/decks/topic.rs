@@ -97,7 +97,7 @@ pub fn topic_to_deck(topic: &Topic, texts: &Texts) -> UserDeck {
 }
 
 /// Converts a card to its source form. Returns `None` for numeric templates, which a deck file cannot express.
-fn card_to_draft(card: &Card) -> Option<CardDraft> {
+pub fn card_to_draft(card: &Card) -> Option<CardDraft> {
     let to_draft = |distractor: &Distractor| {
         let feedback = feedback_for(distractor);
         DraftDistractor {

@@ -18,35 +18,24 @@ use super::anki::{CLOZE, FileHeader};
 use super::cleaning::{Cleaner, TABLE_HTML_FIX};
 use super::spreadsheet::{HEADER_SEARCH_ROWS, escape_backslashes, parse_rows};
 use crate::decks::csv::Column;
-use crate::decks::{ImportError, ParsedDeck, Position};
+use crate::decks::{ImportError, ParsedDeck};
 
 /// Maximum length of a cell that could be a column header.
 const HEADER_LEN_MAX: usize = 24;
 /// Number of rows sampled to detect the layout.
 const N_SAMPLE_ROWS: usize = 3;
 
-const NO_CARDS: &str = "there are no cards in it; begin a table with a line of names such as `question,answer`, or write \
-                        `Q:` and `A:` before the texts";
-
 const NO_ANSWER: &str = "this question has no answer; add one after a tab";
 
-/// Parses a table without a header row.
-///
-/// # Errors
-/// Returns [`ImportBlocked::Ambiguous`] if the layout is ambiguous.
-pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+/// Parses a table without a header row. Returns `None` if the text is no table, and [`ImportBlocked::Ambiguous`] if its
+/// layout is ambiguous.
+pub fn parse(text: &str, options: ImportOptions) -> Option<Result<ParsedDeck, ImportBlocked>> {
     if let Some(table) = notes_to_table(text) {
         return parse(&table, options);
     }
     let header = FileHeader::parse(text);
-    let table = find_separator(Precedence::CommaLast, |separator| HeaderlessTable::detect(text, separator, &header));
-    if let Some(table) = table {
-        return table.parse(&header, options);
-    }
-
-    let mut parsed = ParsedDeck::default();
-    parsed.push_error(ImportError { position: Position { line: 1, column: 1 }, message: NO_CARDS.to_owned() });
-    Ok(parsed)
+    let table = find_separator(Precedence::CommaLast, |separator| HeaderlessTable::detect(text, separator, &header))?;
+    Some(table.parse(&header, options))
 }
 
 struct HeaderlessTable {

@@ -14,7 +14,7 @@ use super::column_names::{self, OPTION};
 use super::spreadsheet::{build_cards, escape_backslashes};
 use crate::decks::card_draft::{Field, UNNUMBERED};
 use crate::decks::csv::Column;
-use crate::decks::{ImportError, ParsedDeck, Position};
+use crate::decks::{ImportError, ParsedDeck, Position, Unanswered};
 
 /// Maximum length of a label.
 const LABEL_LEN_MAX: usize = 24;
@@ -22,10 +22,13 @@ const LABEL_LEN_MAX: usize = 24;
 /// Parses a plain-text quiz. Returns `None` if the text is in another format.
 pub fn parse(text: &str) -> Option<ParsedDeck> {
     let format = QuizFormat::detect(text)?;
-    let cards = split_cards(text, format);
+    let is_bare_question = |card: &Vec<Field>| matches!(card[..], [Field { name: "question", .. }]);
+    let (unanswered, cards): (Vec<_>, Vec<_>) = split_cards(text, format).into_iter().partition(is_bare_question);
     let rows = cards.into_iter().map(promote_single_option).map(require_key).collect();
 
-    let mut parsed = ParsedDeck::default();
+    let unanswered = unanswered.into_iter().flatten();
+    let unanswered = unanswered.map(|field| Unanswered { question: field.text, line: field.position.line }).collect();
+    let mut parsed = ParsedDeck { unanswered, ..ParsedDeck::default() };
     build_cards(rows, '\t', &mut parsed);
     Some(parsed)
 }
@@ -175,6 +178,7 @@ mod tests {
         let parsed = parse(text).expect("the text is a plain-text quiz");
         let mut report = csv::write(&parsed.cards);
         parsed.errors.iter().for_each(|error| report += &format!("{error}\n"));
+        parsed.unanswered.iter().for_each(|it| report += &format!("line {}: no answer to {}\n", it.line, it.question));
         expect.assert_eq(&report);
     }
 
@@ -189,7 +193,7 @@ mod tests {
                 Also: its holder knows when.",Holders crash.,
                 q-4sp844f,Was ist ein Quorum?,Eine Mehrheit,,
                 q-qkg3mkk,Which is safe?,two,,one
-                line 13, column 1: this question has no answer; add one
+                line 13: no answer to Open?
             "#]],
         );
     }

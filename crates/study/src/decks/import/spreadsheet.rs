@@ -6,9 +6,8 @@
 //! 1;Is it?;Yes;No
 //! ```
 //!
-//! The header row is the first that names a question and an answer, with any supported separator. Text without one is
-//! tried as `gift`, as `plain_text` and as a `headerless` table. All sheets of a workbook that have a header row
-//! form one deck.
+//! The header row is the first that names a question and an answer, with any supported separator. All sheets of a
+//! workbook that have a header row form one deck.
 
 use faultline_platform::file_import::delimited::{Precedence, Row, Rows, find_separator, unescape_formula};
 use faultline_platform::file_import::{ImportBlocked, ImportOptions, SHEET_MARKER};
@@ -17,40 +16,27 @@ use faultline_platform::query::truncate;
 use super::anki::{self, FileHeader};
 use super::choice_columns::KeyStyle;
 use super::cleaning::{Cleaner, TABLE_HTML_FIX, keep_indentation};
-use super::{column_names, gift, headerless, plain_text};
+use super::{column_names, headerless};
 use crate::decks::card_draft::{CardDraft, Field};
 use crate::decks::csv::{self, CellDecoder, Column};
 use crate::decks::decimal_separator::DecimalSeparator;
-use crate::decks::{BYTES_MAX, ImportError, ParsedDeck, Position, SAVED_BYTES_MAX, inline_markdown};
+use crate::decks::{ImportError, ParsedDeck, Position, inline_markdown};
 
 /// Number of rows searched for the header.
 pub const HEADER_SEARCH_ROWS: usize = 10;
 
-/// Detects a file's format and parses it. An invalid card is skipped with an error.
-///
-/// # Errors
-/// Returns `ImportBlocked::Ambiguous` if the user has to choose an interpretation.
-pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
-    let bytes_max = if csv::is_saved_deck(text) { SAVED_BYTES_MAX } else { BYTES_MAX };
-    if text.len() > bytes_max {
-        return Ok(ParsedDeck::too_long(text.len(), bytes_max));
-    }
-    if text.starts_with(SHEET_MARKER) {
-        return parse_workbook(text, options);
-    }
-    if let Some(table) = Table::detect(text) {
-        let mut parsed = ParsedDeck::default();
-        table.parse_into(&mut parsed);
-        return Ok(parsed);
-    }
-    match gift::parse(text).or_else(|| plain_text::parse(text)) {
-        Some(parsed) => Ok(parsed),
-        None => headerless::parse(text, options),
-    }
+/// Parses a table with a header row. Returns `None` if the text has none.
+pub fn parse(text: &str) -> Option<ParsedDeck> {
+    let mut parsed = ParsedDeck::default();
+    Table::detect(text)?.parse_into(&mut parsed);
+    Some(parsed)
 }
 
 /// Parses the sheets of a workbook.
-fn parse_workbook(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
+///
+/// # Errors
+/// Returns `ImportBlocked::Ambiguous` if the user has to choose an interpretation.
+pub fn parse_workbook(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     let sheets = text.split(SHEET_MARKER).skip(1).map(|sheet| sheet.split_once('\n').unwrap_or((sheet, "")));
 
     let mut parsed = ParsedDeck::default();
@@ -83,13 +69,13 @@ fn parse_workbook(text: &str, options: ImportOptions) -> Result<ParsedDeck, Impo
 /// Parses the first of these sheets without a header row that has cards, or that the user must be asked about.
 fn parse_first_with_cards(sheets: &[(&str, &str)], options: ImportOptions) -> Result<ParsedDeck, ImportBlocked> {
     for (_, text) in sheets {
-        let parsed = headerless::parse(text, options)?;
-        if !parsed.cards.is_empty() {
+        if let Some(parsed) = headerless::parse(text, options).transpose()?
+            && !parsed.cards.is_empty()
+        {
             return Ok(parsed);
         }
     }
-    // An empty text gives the error that there are no cards.
-    headerless::parse("", options)
+    Ok(ParsedDeck::default())
 }
 
 /// A table with a header row.
@@ -215,7 +201,8 @@ mod tests {
     use crate::decks::card_draft::{CardDraft, DraftKind};
 
     fn parse_ok(text: &str) -> ParsedDeck {
-        super::parse(&text.replace('\r', ""), ImportOptions::default()).expect("the table is unambiguous")
+        crate::decks::import::format::parse(&text.replace('\r', ""), ImportOptions::default())
+            .expect("the table is unambiguous")
     }
 
     fn check(text: &str, expect: Expect) {
@@ -255,7 +242,7 @@ mod tests {
 
     /// Summarises a file's cards and errors, or the choices offered if it is ambiguous.
     fn cards_text(text: &str) -> String {
-        match super::parse(text, ImportOptions::default()) {
+        match crate::decks::import::format::parse(text, ImportOptions::default()) {
             Err(ImportBlocked::Invalid(message)) => message.to_owned(),
             Err(ImportBlocked::Ambiguous(ambiguity)) => {
                 ambiguity.candidates.iter().map(|(label, _)| format!("{label}?")).collect::<Vec<_>>().join(" ")
@@ -482,8 +469,8 @@ mod tests {
     fn the_users_choice_selects_the_first_card() {
         for (selection, n) in [(0, 2), (HEADER_SEARCH_ROWS, 1)] {
             let options = ImportOptions { selection: Some(selection) };
-            let parsed =
-                super::parse("Vopros;Otvet\nPochemu;Potomu", options).expect("the choice resolves the ambiguity");
+            let parsed = crate::decks::import::format::parse("Vopros;Otvet\nPochemu;Potomu", options)
+                .expect("the choice resolves the ambiguity");
             assert_eq!(parsed.cards.len(), n);
         }
     }

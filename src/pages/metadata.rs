@@ -30,7 +30,7 @@ pub fn description(route: &Route) -> String {
             format!("{} Enter your own exercise, and read the working.", catalogue::kind(sheet.id).question)
         }
         Route::Quiz => {
-            "Revise the topics you choose with flashcards, problems or an exam. Your settings and backups are here too."
+            "Follow a study plan of stories, cards, problems and a mock exam. Your settings and backups are here too."
                 .to_owned()
         }
         Route::Topic(topic) => content::outline(topic).summary.to_owned(),
@@ -38,7 +38,7 @@ pub fn description(route: &Route) -> String {
         Route::Study => "The cards that are due today, each asked again just before you would forget it.".to_owned(),
         Route::Cards => "Questions on every topic; many of their answers are proved by a run.".to_owned(),
         Route::TopicCards(topic) => {
-            format!("Questions on {}: think, then reveal.", topic.title.to_ascii_lowercase())
+            format!("{}: questions, each explained straight away.", topic.title)
         }
         Route::InterviewPrep => {
             "The questions that interviewers ask most: predict, watch the run, and say the answer aloud.".to_owned()
@@ -64,7 +64,7 @@ pub fn description(route: &Route) -> String {
             "Calculations on availability, quorums and load, with random numbers and the working.".to_owned()
         }
         Route::Exam => {
-            "A timed practice exam or mock test, marked when you hand in. Its link sets the same questions for all."
+            "A timed practice exam or mock test, with written answers. Its link sets the same questions for all."
                 .to_owned()
         }
         Route::CapacityCalculator => {
@@ -75,7 +75,7 @@ pub fn description(route: &Route) -> String {
                 .to_owned()
         }
         Route::Play => "Open the run that your Rust program recorded, and watch it message by message.".to_owned(),
-        Route::Deck => "Your own questions beside ours, from a file that never leaves this browser.".to_owned(),
+        Route::Deck => "Turn your own notes or decks into cards. They never leave this browser.".to_owned(),
         Route::Progress => "How far you are in the course, and which cards you know.".to_owned(),
         Route::NotFound(_) => "There is no page at this address.".to_owned(),
     }

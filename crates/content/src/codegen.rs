@@ -32,8 +32,7 @@ pub fn generate_index(content: &Content) -> String {
     table("ESSENTIAL_CARDS", "&[&str]", list(topics, |entry| ids(content.studied_cards(entry, Tier::Essential))));
     table("EXTRA_CARDS", "&[&str]", list(topics, |entry| ids(content.studied_cards(entry, Tier::Extra))));
     table("TRIVIA_CARDS", "&str", ids(topics.iter().flat_map(|entry| content.studied_cards(entry, Tier::Trivia))));
-    table("PROBLEM_COUNTS", "u8", list(topics, |entry| n_problems(entry).to_string()));
-    table("GRADABLE_COUNTS", "u16", list(topics, |entry| n_gradable(entry).to_string()));
+    table("EXPLAIN_CARDS", "&[&str]", list(topics, |entry| ids(explain_cards(entry, content))));
 
     table("PILLARS", "Pillar", list(&content.pillars, pillar));
     table("LABS", "Lab", list(&content.labs, |lab| format!("rows::{}", lab.id.get_ref().to_uppercase())));
@@ -49,12 +48,9 @@ pub fn generate_index(content: &Content) -> String {
     out + &lab_rows(&content.labs) + &lab_macro(&content.labs)
 }
 
-fn n_problems(entry: &TopicContent) -> usize {
-    examined_cards(entry).filter(|card| card.numeric.is_some()).count()
-}
-
-fn n_gradable(entry: &TopicContent) -> usize {
-    examined_cards(entry).filter(|card| !matches!(convert_card(card).kind, CardKind::Recall)).count()
+/// Returns the essential cards that students answer in their own words.
+fn explain_cards<'a>(entry: &'a TopicContent, content: &'a Content) -> impl Iterator<Item = &'a Card> {
+    content.studied_cards(entry, Tier::Essential).filter(|card| convert_card(card).kind == CardKind::Recall)
 }
 
 /// Generates a constant for each lab.
@@ -89,17 +85,13 @@ fn ids<'a>(cards: impl Iterator<Item = &'a Card>) -> String {
     strings(&cards.map(|card| card.id.get_ref().clone()).collect::<Vec<_>>())
 }
 
-/// Returns the cards that a new exam may draw from.
-fn examined_cards(entry: &TopicContent) -> impl Iterator<Item = &Card> {
-    entry.cards.iter().filter(|card| card.tier != Tier::Trivia)
-}
-
 fn topic(entry: &TopicContent, content: &Content) -> String {
     let topic = &entry.topic;
     format!(
-        "Topic {{ id: {:?}, title: {:?}, is_published: {}, labs: {}, n_cards: {}, n_essential: {} }}",
+        "Topic {{ id: {:?}, title: {:?}, short: {:?}, is_published: {}, labs: {}, n_cards: {}, n_essential: {} }}",
         topic.id.get_ref(),
         topic.title,
+        topic.short.as_ref().unwrap_or(&topic.title),
         topic.state == TopicState::Open,
         strings(&topic.labs),
         entry.cards.len(),

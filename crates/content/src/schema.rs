@@ -165,6 +165,8 @@ pub struct Topic {
     pub id: Spanned<String>,
     /// The display name.
     pub title: String,
+    /// A name that fits a button or a tile. Defaults to the title.
+    pub short: Option<String>,
     /// The question that the topic answers.
     pub question: String,
     /// One or two sentences for the course map.

@@ -1,14 +1,14 @@
-//! The course as one path: each topic's labs, then its lesson, then its cards. A lesson would answer a story's questions.
+//! The order of the course, which the home page, Labs, Course and the plan all follow.
 //!
-//! The parts in `content/topics.toml` give the order. That of its topic rows differs, because exam links and the order
-//! of new cards depend on it.
+//! The parts in `content/topics.toml` give it. That of its topic rows differs, because exam links depend on it.
 
 use crate::content::{self, Lab, PARTS, Part, Topic, rows};
-use crate::route::Route;
 
-/// The "Start here" labs in order, each with a name that is short enough for a button on a phone.
-pub const CORE_LABS: [(&Lab, &str); 3] =
-    [(&rows::QUORUM, "Quorums"), (&rows::CAP, "CAP"), (&rows::AVAILABILITY, "Availability")];
+/// The labs of the first part, "Start here".
+pub const CORE_LABS: [&Lab; 3] = [&rows::QUORUM, &rows::CAP, &rows::AVAILABILITY];
+
+/// A lab that needs a later topic's story, and the id of that topic.
+const POSTPONED: (&Lab, &str) = (&rows::FAMILIES, "multi-leader");
 
 /// Returns a part's published topics in course order.
 pub fn topics_in(part: &'static Part) -> impl Iterator<Item = &'static Topic> {
@@ -31,47 +31,25 @@ pub fn labs_of(topic: &'static Topic) -> impl Iterator<Item = &'static Lab> {
     topic.labs.iter().filter_map(|id| content::lab(id))
 }
 
-/// Returns a topic's pages in order.
-pub fn steps_of(topic: &'static Topic) -> impl Iterator<Item = Route> {
-    labs_of(topic).map(Route::Lab).chain([Route::Topic(topic), Route::TopicCards(topic)])
+/// Returns the labs that the course visits with a topic.
+pub fn labs_at(topic: &'static Topic) -> impl Iterator<Item = &'static Lab> {
+    let (postponed, until) = POSTPONED;
+    labs_of(topic).filter(move |lab| *lab != postponed).chain((topic.id == until).then_some(postponed))
 }
 
-/// Returns every page of the course in order.
-pub fn steps() -> impl Iterator<Item = Route> {
-    topics().flat_map(steps_of)
+/// Returns all labs in course order.
+pub fn labs() -> impl Iterator<Item = &'static Lab> {
+    topics().flat_map(labs_at)
 }
 
-/// Returns the page that follows `route`, or `None` if it is the last one or is not part of the course.
-pub fn next(route: &Route) -> Option<Route> {
-    let mut steps = steps();
-    steps.find(|step| step == route)?;
-    steps.next()
-}
+/// Returns the lab whose story comes after `current`, skipping those that `is_finished`. A student may start with any
+/// core lab, so these come first while one is left.
+pub fn next_lab(current: Option<&Lab>, is_finished: impl Fn(&Lab) -> bool) -> Option<&'static Lab> {
+    let is_open = |lab: &&Lab| Some(*lab) != current && !is_finished(lab);
+    let is_past_core = current.is_some_and(|lab| !CORE_LABS.contains(&lab));
 
-/// Returns the page to open after a lab's story, and a short label for its link.
-///
-/// The core labs form a cycle, because a student may start with any of them. Any other lab leads to its topic's next
-/// lab or its lesson.
-pub fn after_story(lab: &str) -> (Route, String) {
-    if let Some(at) = CORE_LABS.iter().position(|(core, _)| core.id == lab) {
-        let (next, name) = CORE_LABS[(at + 1) % CORE_LABS.len()];
-        return (Route::Lab(next), format!("Next: {name}"));
-    }
-    match next(&Route::lab(lab)) {
-        Some(to @ Route::Lab(_)) => (to, "Next lab".to_owned()),
-        Some(to) => (to, "Next: Lesson".to_owned()),
-        None => (Route::Course, "Next: Course".to_owned()),
-    }
-}
-
-/// Returns the name of a step for a link such as "Next: Raft consensus lab". Any other route is named as the course.
-pub fn label(route: &Route) -> String {
-    match route {
-        Route::Topic(topic) => format!("{} lesson", topic.title),
-        Route::Lab(lab) => format!("{} lab", lab.title),
-        Route::TopicCards(topic) => format!("{} quiz cards", topic.n_essential),
-        _ => "course overview".to_owned(),
-    }
+    let later = labs().skip_while(|lab| is_past_core && Some(*lab) != current);
+    later.chain(labs()).find(is_open)
 }
 
 #[cfg(test)]
@@ -79,43 +57,40 @@ mod tests {
     use super::*;
 
     #[test]
-    fn following_next_visits_every_lesson_lab_and_set_of_cards_once() {
-        let path = std::iter::successors(steps().next(), next).take(1_000);
-        let mut visited: Vec<String> = path.map(|route| route.path()).collect();
-        let is_step = |route: &Route| matches!(route, Route::Topic(_) | Route::Lab(_) | Route::TopicCards(_));
-        let mut all: Vec<String> = Route::all().into_iter().filter(is_step).map(|route| route.path()).collect();
-        visited.sort();
-        all.sort();
-        assert_eq!(visited, all);
+    fn the_core_topics_come_first_and_then_replication_and_sharding() {
+        let ids: Vec<&str> = labs().map(|lab| lab.id).take(10).collect();
+        assert_eq!(
+            ids.join(" "),
+            "quorum cap availability single_leader replication_log multi_leader families placement rebalancing store"
+        );
+        assert!(topics_in(&PARTS[0]).flat_map(labs_at).eq(CORE_LABS));
     }
 
     #[test]
-    fn a_core_story_leads_to_the_next_core_lab() {
-        assert_eq!(after_story("quorum"), (Route::lab("cap"), "Next: CAP".to_owned()));
-        assert_eq!(after_story("cap").0, Route::lab("availability"));
-        assert_eq!(after_story("availability").0, Route::lab("quorum"));
-    }
-
-    #[test]
-    fn every_story_leads_on_with_a_short_label() {
-        for lab in content::LABS {
-            let (to, label) = after_story(lab.id);
-            assert!(to != Route::Lab(lab) && !matches!(to, Route::TopicCards(_)), "{}", lab.id);
-            assert!(label.len() <= 18, "{label}");
-        }
-    }
-
-    #[test]
-    fn a_topic_runs_from_its_labs_through_its_lesson_to_its_cards() {
-        let mut expected = Vec::new();
-        for topic in PARTS.iter().flat_map(|part| part.topics).filter_map(|id| content::topic(id)) {
-            if topic.is_published {
-                expected.extend(topic.labs.iter().map(|lab| format!("labs/{lab}/")));
-                expected.push(format!("topics/{}/", topic.id));
-                expected.push(format!("cards/{}/", topic.id));
+    fn following_next_from_any_lab_visits_every_other_lab_once() {
+        for start in content::LABS {
+            let mut finished = vec![start];
+            while let Some(next) = next_lab(finished.last().copied(), |lab| finished.contains(&lab)) {
+                assert!(!finished.contains(&next), "{} after {}", next.id, start.id);
+                finished.push(next);
             }
+            assert_eq!(finished.len(), content::LABS.len());
         }
-        assert_eq!(steps().map(|route| route.path()).collect::<Vec<_>>(), expected);
-        assert_eq!(next(&Route::Glossary), None);
+    }
+
+    #[test]
+    fn the_last_core_story_leads_on_to_replication() {
+        let next = |current, finished: &str| next_lab(Some(current), |lab| finished.contains(lab.id)).unwrap().id;
+        assert_eq!(next(&rows::AVAILABILITY, ""), "quorum");
+        assert_eq!(next(&rows::AVAILABILITY, "quorum"), "cap");
+        assert_eq!(next(&rows::AVAILABILITY, "quorum cap"), "single_leader");
+        assert_eq!(next(&rows::PLACEMENT, ""), "rebalancing");
+    }
+
+    #[test]
+    fn a_topic_with_one_lab_has_its_name() {
+        for topic in topics().filter(|topic| topic.labs.len() == 1) {
+            assert_eq!(Some(topic.title), labs_of(topic).next().map(|lab| lab.title));
+        }
     }
 }

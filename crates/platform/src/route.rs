@@ -11,6 +11,8 @@ pub const CLI_RUN: [&str; 2] = ["given", "given.run"];
 
 /// The query that scrolls [`Route::Course`] to its table of pillars.
 pub const PILLARS_QUERY: &str = "show=pillars";
+/// The query that opens the dialog for the topics and the date of the exam on [`Route::Quiz`].
+pub const PLAN_QUERY: &str = "plan=1";
 /// The query that opens the settings and backups on [`Route::Quiz`].
 pub const SETTINGS_QUERY: &str = "show=settings";
 

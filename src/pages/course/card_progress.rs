@@ -5,7 +5,7 @@ use faultline_platform::course_path::in_course_order;
 use faultline_platform::format::pluralise;
 use faultline_platform::loader::use_text_bundles;
 use faultline_platform::navigation::Link;
-use faultline_platform::route::{CHOSEN_KEY, Route, SETTINGS_QUERY};
+use faultline_platform::route::{CHOSEN_KEY, PLAN_QUERY, Route, SETTINGS_QUERY};
 use faultline_platform::{browser, query};
 use faultline_study::progress::{CardCounts, Progress, use_progress};
 use faultline_study::scheduler::forecast::reviews_per_day;
@@ -48,7 +48,7 @@ fn CardProgress() -> Html {
             { overview(&handle.progress, schedule.as_ref(), &topics) }
             <p hidden={n_left_out == 0}>
                 { dynamic_text(format!("This counts your {}. ", pluralise(topics.len(), "ticked topic"))) }
-                <Link to={Route::Quiz}>{ "Choose topics" }</Link>
+                <Link to={Route::Quiz} query={PLAN_QUERY}>{ "Choose topics" }</Link>
             </p>
             <p id="settings">
                 <Link to={Route::Quiz} query={SETTINGS_QUERY}>{ "Settings and backup" }</Link>{ " are on the Quiz page." }

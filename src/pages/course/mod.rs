@@ -17,11 +17,12 @@ pub mod topic;
 mod totals;
 
 use faultline_platform::content::{self, PARTS, Pillar, Topic};
+use faultline_platform::course_path::CORE_LABS;
 use faultline_platform::navigation::{Link, use_site};
 use faultline_platform::route::{PILLARS_QUERY, Route};
 use faultline_platform::{attachment, course_path};
 use faultline_study::own::joined::Joined;
-use faultline_study::progress::activity::{ResumePoint, use_activity};
+use faultline_study::progress::activity::use_activity;
 use faultline_study::progress::storage::LocalStorage;
 use faultline_study::progress::use_progress;
 use faultline_ui::icon::{self, icon};
@@ -31,6 +32,7 @@ use yew::prelude::*;
 use self::path::Path;
 use self::totals::{activity_warning, course_totals};
 use crate::pages::common::fold::use_lazy_fold;
+use crate::pages::quiz::onward::{continue_link, use_next_step, use_student};
 
 lazy_view! { static CARDS: () = catalogue_cards::load_card_progress(card_progress::render); }
 
@@ -55,8 +57,14 @@ pub fn CoursePage() -> Html {
     let progress_handle = use_progress();
     let progress = progress_handle.progress;
 
-    let next = NextStep::new(activity.resume_point(&progress));
-    let path = Path { activity: &activity, progress: &progress, current_topic: next.topic, current_step: &next.route };
+    let student = use_student();
+    let step = use_next_step(student.has_saved_work()).filter(|step| !step.is_first);
+    let first_step = Route::Lab(CORE_LABS[0]);
+    let (current_topic, current_step) = match &step {
+        Some(step) => (step.topic, &step.to.route),
+        None => (course_path::topics().next(), &first_step),
+    };
+    let path = Path { activity: &activity, progress: &progress, current_topic, current_step };
     let n_finished = course_path::topics().filter(|topic| activity.is_topic_finished(topic, &progress)).count();
 
     html! {
@@ -66,39 +74,17 @@ pub fn CoursePage() -> Html {
                     <h1 tabindex="-1">{ title }</h1>
                     <p>{ introduction(n_finished) }</p>
                 </div>
-                <Link to={next.route.clone()} query={next.query} class="button primary">
-                    { next.label }{ icon(icon::ARROW) }
-                </Link>
+                if let Some(step) = &step {
+                    { continue_link(step) }
+                } else {
+                    <Link to={first_step.clone()} class="button primary">{ "Start with topic 1" }{ icon(icon::ARROW) }</Link>
+                }
             </header>
             { activity_warning(progress_handle.status) }
             <div class="course-standing">{ course_totals(&activity) }{ cards_fold }</div>
             <div id="labs">{ for (0..PARTS.len()).map(|index| path.part(index)) }</div>
             { pillars(is_at_pillars) }
         </div>
-    }
-}
-
-/// Where the page's main button leads.
-struct NextStep {
-    topic: Option<&'static Topic>,
-    route: Route,
-    query: String,
-    label: String,
-}
-
-impl NextStep {
-    fn new(resume: Option<ResumePoint>) -> NextStep {
-        match resume {
-            Some(ResumePoint { topic, route, query, title, .. }) => {
-                NextStep { topic, route, query, label: format!("Continue: {title}") }
-            }
-            None => NextStep {
-                topic: course_path::topics().next(),
-                route: course_path::steps().next().unwrap_or(Route::Labs),
-                query: String::new(),
-                label: "Start with topic 1".to_owned(),
-            },
-        }
     }
 }
 

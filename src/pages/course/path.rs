@@ -54,7 +54,7 @@ impl Path<'_> {
                     <p>{ content::outline(topic).question }</p>
                 </div>
                 <div class="course-steps">
-                    <div class="course-labs">{ for course_path::labs_of(topic).map(|lab| self.lab(lab)) }</div>
+                    <div class="course-labs">{ for course_path::labs_at(topic).map(|lab| self.lab(lab)) }</div>
                     { self.lesson(topic) }
                     { self.step(Route::TopicCards(topic), String::new(), cards) }
                 </div>
@@ -97,7 +97,7 @@ impl Path<'_> {
 
 /// Estimates the minutes that a new student needs for a topic's stories, lesson and essential cards.
 fn minutes(topic: &'static Topic) -> u64 {
-    let stories: u64 = course_path::labs_of(topic).map(|lab| u64::from(lab.summary().minutes)).sum();
+    let stories: u64 = course_path::labs_at(topic).map(|lab| u64::from(lab.summary().minutes)).sum();
     let lesson = u64::from(content::outline(topic).lesson_minutes);
     let cards = estimate_minutes(&Progress::default(), topic.n_essential);
     stories + lesson + cards

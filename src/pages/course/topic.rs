@@ -1,12 +1,15 @@
 //! A topic's page: the lesson, its labs, common myths and a link to its cards.
 
-use faultline_lab_kit::next_link::next_link;
+use faultline_lab_kit::next_link::next_story_link;
 use faultline_platform::content::lesson::{minutes, sections};
 use faultline_platform::content::{self, Block, Texts, Topic, plain};
 use faultline_platform::navigation::{Link, use_site};
 use faultline_platform::query::QueryParams;
 use faultline_platform::route::{Route, SECTION_KEY};
 use faultline_platform::{browser, course_path};
+use faultline_study::progress::activity::has_finished_story;
+use faultline_study::progress::use_progress;
+use faultline_ui::icon::{self, icon};
 use faultline_ui::rich_text::definitions;
 use yew::prelude::*;
 
@@ -46,12 +49,28 @@ pub fn topic_page(topic: &'static Topic, texts: &'static Texts) -> Html {
                         { fold(html! { <h2 id="doubts">{ "Common myths" }</h2> }, is_fold_open, myth_list) }
                     }
                     { cards_section(topic) }
-                    <p class="onward">{ next_link(&Route::Topic(topic)) }</p>
+                    <p class="onward"><AfterLesson {topic} /></p>
                 </div>
             </div>
             { definitions }
         </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct AfterLessonProps {
+    topic: &'static Topic,
+}
+
+/// The link to a topic's cards, or to the next story once the student has tried them all.
+#[component]
+fn AfterLesson(AfterLessonProps { topic }: &AfterLessonProps) -> Html {
+    let class = "button primary";
+    let cards = use_progress().progress.count(content::essential_cards(topic).iter().copied());
+    if cards.n_answered == cards.n_cards {
+        return next_story_link(topic.labs.first().copied().filter(|lab| has_finished_story(lab)), class);
+    }
+    html! { <Link to={Route::TopicCards(topic)} {class}>{ format!("Next: {} quiz cards", cards.n_cards) }{ icon(icon::ARROW) }</Link> }
 }
 
 fn lab_links(topic: &'static Topic) -> Html {

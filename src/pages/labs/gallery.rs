@@ -1,31 +1,32 @@
-//! The gallery of labs: the core labs, the others in course order, and the programming exercises.
+//! The gallery of labs: all labs in course order, and the programming exercises.
 
 use faultline_platform::content::{self, LABS, Lab, PARTS, Part};
-use faultline_platform::course_path::{CORE_LABS, labs_of, topics_in};
+use faultline_platform::course_path::{labs_at, next_lab, topics_in};
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;
 use faultline_study::progress::activity::use_activity;
-use faultline_study::progress::use_progress;
 use yew::prelude::*;
 
 use crate::pages::common::lab_tile::lab_tile;
+use crate::pages::quiz::onward::use_next_step;
+use crate::pages::quiz::plan::StepKind;
 use crate::pages::write::exercises::{EXERCISES, WriteExercise};
 
 #[component]
 pub fn LabGallery() -> Html {
     let activity = use_activity();
-    let progress = use_progress().progress;
+    let step = use_next_step(!activity.is_empty());
 
-    let current = activity.resume_point(&progress).and_then(|point| point.lab);
+    let current = match step.map(|step| step.kind) {
+        Some(StepKind::Story(lab)) => Some(lab),
+        Some(_) => next_lab(None, |lab| activity.lab(lab).is_finished),
+        None => None,
+    };
     let tile = |lab: &'static Lab| lab_tile(lab, &activity, current == Some(lab));
 
     html! {
         <div class="page">
             { page_intro(activity.n_labs_finished()) }
-            <section class="gallery-part">
-                <header><h2>{ "Start here" }</h2><p>{ "No background needed." }</p></header>
-                <div class="tiles">{ for CORE_LABS.map(|(lab, _)| tile(lab)) }</div>
-            </section>
             { for (0..PARTS.len()).map(|at| part_section(at, &tile)) }
             <section class="gallery-part" id="write">
                 <header>
@@ -59,11 +60,10 @@ fn page_intro(n_finished: usize) -> Html {
     }
 }
 
-/// Renders the labs in a part of the course, except the core labs.
+/// Renders the labs in a part of the course.
 fn part_section(at: usize, tile: &dyn Fn(&'static Lab) -> Html) -> Html {
     let Part { title, tagline, .. } = PARTS[at];
-    let core = CORE_LABS.map(|(lab, _)| lab);
-    let labs = topics_in(&PARTS[at]).flat_map(labs_of).filter(|lab| !core.contains(lab));
+    let labs = topics_in(&PARTS[at]).flat_map(labs_at);
 
     html! {
         <section class="gallery-part" id={part_id(at)}>

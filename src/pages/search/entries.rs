@@ -94,7 +94,8 @@ fn keywords_of(id: &str) -> String {
 }
 
 fn topic_entry(topic: &'static Topic) -> Entry {
-    Entry::new(Kind::Topic, topic.title, content::outline(topic).summary, Route::Topic(topic))
+    let entry = Entry::new(Kind::Topic, topic.title, content::outline(topic).summary, Route::Topic(topic));
+    Entry { keywords: topic.id.replace('-', " "), ..entry }
 }
 
 fn lab_entry(lab: &'static Lab) -> Entry {
@@ -119,6 +120,8 @@ fn page_entry(route: Route) -> Option<Entry> {
     }
     let keywords = match route {
         Route::Solve => "homework exercise solver calculator worked solution example",
+        Route::Quiz => "study plan revision plan exam date timetable backup export import settings flashcards",
+        Route::Deck => "own decks import paste markdown obsidian anki quizlet flashcards",
         Route::CapacityCalculator => "capacity calculator",
         Route::About => "about license copyright citation hosting cookies tracking gdpr privacy policy",
         _ => "",

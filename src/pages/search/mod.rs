@@ -5,7 +5,7 @@ mod glossary;
 mod index;
 mod quantities;
 mod results;
-mod stemming;
+pub mod stemming;
 #[cfg(test)]
 mod tests;
 

@@ -9,7 +9,6 @@ use std::rc::Rc;
 use faultline_platform::browser;
 use faultline_platform::content::{Exercise, LabExercises, OwnStory};
 use faultline_platform::navigation::{Site, use_site};
-use faultline_platform::route::Route;
 use faultline_platform::script_flags::{ScriptFlag, use_script_flag};
 use faultline_ui::memo::{Identity, MemoKey};
 use faultline_ui::viewport::Viewport;
@@ -255,11 +254,6 @@ impl LabLayout {
         let onclick = self.on_move.reform(move |_| pressed.clone());
         html! { <button type="button" {class} {onclick}>{ dynamic_text(name.to_owned()) }</button> }
     }
-}
-
-/// Renders the link to the step of the course that follows a lab.
-pub fn next_link(lab: &str) -> Html {
-    crate::next_link::next_link(&Route::lab(lab))
 }
 
 /// Returns the prerendered visualisation, if this page was the entry page and still shows the same scenario.

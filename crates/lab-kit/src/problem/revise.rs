@@ -15,6 +15,8 @@ pub fn revise_link(kind: &ProblemKind, part: usize, retry: String, class: &'stat
     let then = Location { route: Route::lab(kind.lab), query: retry };
     Some(html! {
         <DetourLink to={teaching.location(kind)} {then} then_label="Try the problem again, with new numbers" {class}
-            label={teaching.invitation()} until_key={problem_link::KEY} />
+            until_key={problem_link::KEY}>
+            { teaching.invitation() }
+        </DetourLink>
     })
 }

@@ -1,6 +1,6 @@
 //! Which cards a student meets first: a topic's essential cards, and then its extra practice. Trivia is left out.
 
-use super::{Card, ESSENTIAL_CARDS, EXTRA_CARDS, ExamRank, TOPICS, TRIVIA_CARDS, Topic, card_ids};
+use super::{Card, ESSENTIAL_CARDS, EXPLAIN_CARDS, EXTRA_CARDS, ExamRank, TOPICS, TRIVIA_CARDS, Topic, card_ids};
 
 /// The first edition whose exams and calculations leave trivia out.
 const EDITION_WITHOUT_TRIVIA: u8 = 3;
@@ -11,6 +11,11 @@ pub const LISTING_EDITION: u8 = 5;
 /// card is essential.
 pub fn essential_cards(topic: &Topic) -> &'static [&'static str] {
     TOPICS.iter().position(|other| other == topic).map_or_else(|| card_ids(topic.id), |at| ESSENTIAL_CARDS[at])
+}
+
+/// Returns the ids of a built-in topic's essential cards that are answered in the student's own words.
+pub fn explain_cards(topic: &Topic) -> &'static [&'static str] {
+    TOPICS.iter().position(|other| other == topic).map_or(&[], |at| EXPLAIN_CARDS[at])
 }
 
 /// Returns the ids of a topic's extra practice.

@@ -28,7 +28,7 @@ pub use faultline_content::view_option::ViewOption;
 pub use self::bundles::{
     Feedback, TextBundle, card, feedback_for, misconception, misconception_names, prompts, term, terms,
 };
-pub use self::card_tiers::{LISTING_EDITION, essential_cards, extra_cards, is_in_edition};
+pub use self::card_tiers::{LISTING_EDITION, essential_cards, explain_cards, extra_cards, is_in_edition};
 pub use self::exercises::{OwnStory, exercises, loaded_exercises, register_exercises};
 pub use self::files::text_files;
 pub use self::sheets::{SHEETS, Sheet, sheet};
@@ -36,13 +36,15 @@ use self::user_topics::USER_TOPICS;
 pub use self::user_topics::{UserTopic, is_user_topic, register_user_topics};
 
 /// The edition that new cards join. `content/editions.toml` lists the cards of the earlier ones.
-pub const CARD_EDITION: u8 = 5;
+pub const CARD_EDITION: u8 = 6;
 
 /// A course topic.
 #[derive(Debug)]
 pub struct Topic {
     pub id: &'static str,
     pub title: &'static str,
+    /// A name that fits a button or a tile.
+    pub short: &'static str,
     /// Whether the topic has a page yet.
     pub is_published: bool,
     pub labs: &'static [&'static str],
@@ -141,7 +143,7 @@ pub const PROBLEM_LABS: [Lab; 4] = [rows::AVAILABILITY, rows::QUORUM, rows::CAP,
 /// The labs that set only numbered problems.
 pub const NUMBERED_PROBLEM_LABS: [Lab; 2] = [rows::CLOCKS, rows::HISTORY];
 
-// The generated index: TOPICS, OUTLINES and LABS (in teaching order), CARD_IDS and PROBLEM_COUNTS (by topic), PILLARS
+// The generated index: TOPICS, OUTLINES and LABS (in teaching order), CARD_IDS (by topic), PILLARS
 // (in the order of the notes), `rows` (each lab by name) and `with_labs!`. GUIDES, STORY_CARDS, LISTED_CHALLENGES and
 // STORY_LENGTHS are in the order of LABS. PARTS is in course order.
 #[cfg(not(embedded_content))]
@@ -177,24 +179,6 @@ pub fn topic_of_lab(lab: &str) -> Option<&'static Topic> {
 /// Returns a topic's entry in the course map.
 pub fn outline(topic: &Topic) -> &'static Outline {
     OUTLINES.iter().find(|outline| outline.topic == topic.id).unwrap_or(&OUTLINES[0])
-}
-
-/// Returns whether a topic or an own deck has calculations.
-pub fn has_problems(topic: &'static Topic) -> bool {
-    let is_numeric = |card: &Card| matches!(card.kind, CardKind::Numeric(_));
-    match TOPICS.iter().position(|other| other == topic) {
-        Some(at) => PROBLEM_COUNTS[at] > 0,
-        None => TextBundle::Cards(topic).texts().is_some_and(|texts| texts.cards.iter().any(is_numeric)),
-    }
-}
-
-/// Counts the cards of a topic or an own deck that an exam can ask.
-pub fn n_gradable(topic: &'static Topic) -> usize {
-    let is_gradable = |card: &&Card| !matches!(card.kind, CardKind::Recall);
-    match TOPICS.iter().position(|other| other == topic) {
-        Some(at) => GRADABLE_COUNTS[at].into(),
-        None => TextBundle::Cards(topic).texts().map_or(0, |texts| texts.cards.iter().filter(is_gradable).count()),
-    }
 }
 
 /// Returns the ids of a topic's cards, in order.

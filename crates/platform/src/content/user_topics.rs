@@ -23,8 +23,15 @@ pub fn register_user_topics(decks: Vec<UserTopic>) -> Vec<&'static Topic> {
         // Leaked, like all text: it is needed for the lifetime of the page.
         let deck: &'static UserTopic = Box::leak(Box::new(deck));
         let n_cards = deck.texts.cards.len();
-        let topic =
-            Topic { id: &deck.id, title: &deck.title, is_published: true, labs: &[], n_cards, n_essential: n_cards };
+        let topic = Topic {
+            id: &deck.id,
+            title: &deck.title,
+            short: &deck.title,
+            is_published: true,
+            labs: &[],
+            n_cards,
+            n_essential: n_cards,
+        };
         (Box::leak(Box::new(topic)), deck)
     };
     let topics: Vec<(&'static Topic, &'static UserTopic)> = decks.into_iter().map(topic).collect();

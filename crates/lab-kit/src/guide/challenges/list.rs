@@ -7,7 +7,8 @@ use faultline_ui::icon::{self, icon};
 use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
-use crate::layout::{LabLayout, next_link};
+use crate::layout::LabLayout;
+use crate::next_link::next_story_link;
 use crate::page_state::Move;
 
 const ALL: &str = "All challenges";
@@ -89,7 +90,7 @@ impl<'a> ChallengeList<'a> {
 
     /// Renders the button that opens the suggested challenge, or the link onwards if all are solved.
     fn main_button(&self, suggested: Option<usize>) -> Html {
-        let Some(nth) = suggested else { return next_link(self.layout.lab) };
+        let Some(nth) = suggested else { return next_story_link(Some(self.layout.lab), "button primary") };
 
         let is_untried = self.entries.iter().all(|(_, is_solved)| !is_solved);
         let name = if is_untried { "Start with the first" } else { "Continue" };

@@ -19,6 +19,7 @@ pub mod decks;
 pub mod exam;
 pub mod export;
 pub mod own;
+pub mod points;
 pub mod practice;
 pub mod problem;
 pub mod programs;

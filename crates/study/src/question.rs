@@ -36,7 +36,7 @@ pub enum Response {
     Order(Vec<usize>),
     /// The typed text, on one line.
     Text(String),
-    /// A bitmask over the options of a problem's part.
+    /// A bitmask over the options of a problem's part, or over the points of a model answer.
     Set(u32),
 }
 

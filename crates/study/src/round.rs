@@ -39,7 +39,7 @@ pub struct Round {
 /// An answer to a card.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Answer {
-    /// `None` for a recall card, and for "I don't know".
+    /// `None` for "I don't know". For a recall card, it is the set of the points that were ticked.
     pub response: Option<Response>,
     pub review: Review,
 }
@@ -49,12 +49,7 @@ impl Round {
         Round { key, seed, answers: vec![None; cards.len()], cards, retried: Vec::new(), is_finished: false }
     }
 
-    /// Returns the position before `at`. A retry skips the other cards.
-    pub fn previous(&self, at: usize) -> Option<usize> {
-        (0..at).rfind(|other| self.is_asked_with(at, *other))
-    }
-
-    /// Returns the position after `at`, or `None` if the summary follows.
+    /// Returns the position after `at`, or `None` if the summary follows. A retry skips the other cards.
     pub fn next(&self, at: usize) -> Option<usize> {
         (at + 1..self.cards.len()).find(|other| self.is_asked_with(at, *other))
     }
@@ -167,7 +162,7 @@ mod tests {
     fn a_retry_asks_only_its_cards_and_with_other_seeds() {
         let (before, mut round) = (answered_round(), answered_round());
         round.retry(vec![0, 2]);
-        assert_eq!((round.next(0), round.next(2), round.previous(2)), (Some(2), None, Some(0)));
+        assert_eq!((round.next(0), round.next(2)), (Some(2), None));
         assert_eq!([1, 2].map(|at| round.place_in_retry(at)), [None, Some((2, 2))]);
         assert_eq!((&round.answers[0], &round.answers[1]), (&None, &before.answers[1]));
         assert_eq!([0, 1].map(|at| round.seed_at(at) == before.seed_at(at)), [false, true]);

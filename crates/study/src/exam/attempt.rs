@@ -10,6 +10,7 @@ use super::clock::ExamClock;
 use super::config::ExamConfig;
 use super::identity::exam_id;
 use super::item::{Item, question_id};
+use super::written::WrittenAnswer;
 use crate::question::Response;
 
 /// The maximum length of a student's name, in characters.
@@ -33,6 +34,8 @@ pub struct Attempt {
     /// The ids of the questions that the student has flagged for review.
     pub(super) flagged: BTreeSet<String>,
     pub(super) answers: Vec<Answer>,
+    /// The written answers, by the ids of their cards.
+    pub(super) written: BTreeMap<String, WrittenAnswer>,
     /// Submission time as Unix milliseconds.
     pub submitted_at: Option<u64>,
 }
@@ -70,6 +73,7 @@ impl Attempt {
             at: 0,
             flagged: BTreeSet::new(),
             answers: Vec::new(),
+            written: BTreeMap::new(),
             submitted_at: None,
         }
     }
@@ -77,8 +81,12 @@ impl Attempt {
     /// Starts an attempt at another `paper`, with this attempt's name and answers. A time limit counts from the time
     /// that this attempt has used, so only extra time is left after it has run out.
     pub fn begin_again(&self, paper: Paper, now: u64) -> Attempt {
-        let mut attempt =
-            Attempt { name: self.name.clone(), answers: self.answers.clone(), ..Attempt::begin(paper, now) };
+        let mut attempt = Attempt {
+            name: self.name.clone(),
+            answers: self.answers.clone(),
+            written: self.written.clone(),
+            ..Attempt::begin(paper, now)
+        };
 
         let used_ms = self.clock.spent_ms.min(self.config().limit_ms());
         if used_ms < attempt.config().limit_ms() {
@@ -118,6 +126,11 @@ impl Attempt {
         if self.clock.left_ms(limit_ms) == 0 {
             self.submitted_at = Some(self.clock.deadline(limit_ms));
         }
+    }
+
+    /// Returns whether it has been handed in with a written answer that the student has yet to mark.
+    pub fn awaits_marking(&self) -> bool {
+        self.submitted_at.is_some() && self.written.values().any(WrittenAnswer::awaits_marking)
     }
 
     /// Returns whether it has been handed in, or its time has run out by `now`.
@@ -163,7 +176,8 @@ impl Attempt {
     /// Counts the questions of its paper that have an answer.
     pub fn n_answered(&self) -> usize {
         let is_answered = |card: &&String| self.answers.iter().any(|it| it.card == **card && it.response.is_some());
-        self.paper.asked.iter().filter(is_answered).count()
+        let n_written = self.written.values().filter(|answer| !answer.is_blank()).count();
+        self.paper.asked.iter().filter(is_answered).count() + n_written
     }
 
     /// Returns the seed of the numbers of the questions that have no answer yet.
@@ -189,13 +203,15 @@ impl Attempt {
 
     /// Returns whether merging them would replace or hide an answer, because both have answered one question.
     pub(super) fn conflicts_with(&self, other: &Attempt) -> bool {
-        self.answers.iter().any(|own| other.answers.iter().any(|theirs| own.conflicts_with(theirs)))
+        let has_both_written = self.written.keys().any(|card| other.written.contains_key(card));
+        has_both_written || self.answers.iter().any(|own| other.answers.iter().any(|theirs| own.conflicts_with(theirs)))
     }
 
     /// Adds another copy's answers. Of two answers to one question, the later counts. Returns how many questions of
     /// the paper have got a new answer.
     pub(super) fn merge(&mut self, other: &Attempt) -> usize {
         let answered = self.merge_answers(other);
+        let n_written = self.merge_written(other);
         self.merge_clocks(other);
 
         // Handing in fixes the paper, whatever a device that did not know of it has opened since.
@@ -211,7 +227,7 @@ impl Attempt {
             self.name.clone_from(&other.name);
         }
         self.changed_at = self.changed_at.max(other.changed_at);
-        self.paper.asked.iter().filter(|card| answered.contains(card)).count()
+        self.paper.asked.iter().filter(|card| answered.contains(card)).count() + n_written
     }
 
     /// Returns the ids of the questions that have got a new answer.

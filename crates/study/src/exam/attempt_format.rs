@@ -1,7 +1,7 @@
 //! The text in which attempts are stored: a header, and a paragraph for each attempt.
 //!
 //! ```text
-//! faultline-exam,2
+//! faultline-exam,3
 //!
 //! exam,7k2m0aq,seed=7&n=3&minutes=none&questions=…&title=Week+3&homework=r2q5cz9
 //! clock,1764000000000,65000,1764000065000      start, milliseconds spent, last tick
@@ -13,14 +13,18 @@
 //! asked,nines-week,w-equals-n,problem-votes-a
 //! flagged,w-equals-n
 //! answer,nines-week,7,1764000060000,9k2m0aq,About 10 min,choice 2
+//! written,explain-cap-theorem,1764000950000,marked,0 2,During a partition%2C …
 //! handed,1764000900000
 //! ```
 //!
 //! An answer has its question's id, the seed of the numbers, its time, a hash of the question, the response in
 //! percent-encoded words, and the response. A corrupt line loses only its own data, except for an attempt's first two.
 //!
+//! A written answer has its card's id, its time, whether it is `open` or `marked`, the ticked points and the
+//! percent-encoded text. Version 2 has no written answers.
+//!
 //! Version 1 has one attempt, without a blank line. In place of `asked`, `flagged` and `answer`, it has a line such as
-//! `card,nines-week,flag,choice 2` for each question. Such an answer has `exam-<fingerprint>` for its hash in version 2.
+//! `card,nines-week,flag,choice 2` for each question. Such an answer has `exam-<fingerprint>` for its hash later.
 
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 
@@ -28,10 +32,11 @@ use super::answer::{Answer, Context};
 use super::attempt::{Attempt, Paper};
 use super::attempts::Attempts;
 use super::clock::ExamClock;
+use super::written::WrittenAnswer;
 use crate::question::Response;
 
 const FORMAT: &str = "faultline-exam";
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
 const ENCODED: &AsciiSet = &CONTROLS.add(b'%').add(b',');
 const FINGERPRINT_PREFIX: &str = "exam-";
 
@@ -90,6 +95,7 @@ fn attempt_lines(attempt: &Attempt) -> Vec<String> {
         ("flagged", flagged.join(",")),
     ];
     fields.extend(attempt.answers.iter().map(|answer| ("answer", format_answer(answer))));
+    fields.extend(attempt.written.iter().map(|(card, answer)| ("written", format_written(card, answer))));
     fields.extend(attempt.submitted_at.map(|at| ("handed", at.to_string())));
 
     fields.retain(|(_, value)| !value.is_empty());
@@ -103,6 +109,12 @@ fn format_answer(Answer { card, numbers, changed_at, response, context }: &Answe
     };
     let response = response.as_ref().map(Response::to_string).unwrap_or_default();
     format!("{card},{numbers},{changed_at},{context},{response}")
+}
+
+fn format_written(card: &str, WrittenAnswer { text, ticks, is_marked, changed_at }: &WrittenAnswer) -> String {
+    let state = if *is_marked { "marked" } else { "open" };
+    let ticks: Vec<String> = ticks.iter().map(usize::to_string).collect();
+    format!("{card},{changed_at},{state},{},{}", ticks.join(" "), utf8_percent_encode(text, ENCODED))
 }
 
 /// Parses one paragraph, and adds the lines that it cannot use to `corrupt`.
@@ -151,6 +163,7 @@ fn parse_line(attempt: &mut Attempt, line: &str) -> Option<()> {
         "asked" => attempt.paper.asked = ids(value).collect(),
         "flagged" => attempt.flagged = ids(value).collect(),
         "answer" => attempt.put(parse_answer(value)?),
+        "written" => attempt.written.extend([parse_written(value)?]),
         "handed" => attempt.submitted_at = Some(value.parse().ok()?),
         "card" => parse_released_card(attempt, value)?,
         _ => return None,
@@ -180,6 +193,17 @@ fn parse_answer(text: &str) -> Option<Answer> {
         response: if response.is_empty() { None } else { Some(Response::parse(response)?) },
         context,
     })
+}
+
+fn parse_written(line: &str) -> Option<(String, WrittenAnswer)> {
+    let [card, changed_at, state, ticks, text] = line.splitn(5, ',').collect::<Vec<_>>().try_into().ok()?;
+    let answer = WrittenAnswer {
+        text: percent_decode_str(text).decode_utf8().ok()?.into_owned(),
+        ticks: ticks.split_whitespace().map(|tick| tick.parse().ok()).collect::<Option<_>>()?,
+        is_marked: state == "marked",
+        changed_at: changed_at.parse().ok()?,
+    };
+    Some((card.to_owned(), answer))
 }
 
 /// Adds a question in the form of version 1, whose answers have no times of their own.
@@ -233,8 +257,10 @@ mod tests {
             assert_eq!(attempt.flagged.len(), cards.iter().filter(|line| line.contains(",flag,")).count());
             assert_eq!(parse(&attempts.to_text()), (attempts, String::new()));
         }
-        assert_eq!(parse(SAVED).0.to_text(), SAVED);
-        assert_eq!(Attempts::parse("faultline-exam,3\n"), Err(3));
+        assert_eq!(parse(SAVED).0.to_text(), SAVED.replace("faultline-exam,2", "faultline-exam,3"));
+        let with_written = include_str!("../../../../tests/saved/exam-3.txt");
+        assert_eq!(parse(with_written).0.to_text(), with_written);
+        assert_eq!(Attempts::parse("faultline-exam,4\n"), Err(4));
     }
 
     #[test]
@@ -261,7 +287,7 @@ mod tests {
     proptest! {
         #[test]
         fn arbitrary_text_never_panics_and_round_trips(
-            text in "(card,|answer,a,1,2,|flag,|choice |name,|asked,|handed,|exam,|clock,|%|[0-9a-z,=&\n]|\\PC){0,60}",
+            text in "(card,|answer,a,1,2,|written,a,1,open,|flag,|choice |name,|asked,|handed,|exam,|clock,|%|[0-9a-z,=&\n]|\\PC){0,60}",
         ) {
             for head in ["", "faultline-exam,1\n", "faultline-exam,2\n\nexam,a,b\nclock,1,2,3\n"] {
                 let (attempts, _) = parse(&format!("{head}{text}"));

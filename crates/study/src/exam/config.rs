@@ -56,6 +56,8 @@ pub struct ExamConfig {
     pub has_own_numbers: bool,
     /// The ids of the cards and problems to ask, in order. If there are none, the questions are drawn.
     pub chosen: Vec<String>,
+    /// The ids of the cards that follow them, and are answered in writing.
+    pub written: Vec<String>,
     /// The title that a lecturer has given it, or nothing.
     pub title: String,
     /// The id that a lecturer's course has given it, or nothing. See [`exam_id`](super::exam_id).
@@ -73,8 +75,20 @@ impl ExamConfig {
     pub const N_MAX: u8 = 100;
     pub const MINUTES_MAX: u8 = 240;
     pub const TITLE_MAX: usize = 80;
-    const KEYS: [&str; 11] =
-        ["seed", "n", "minutes", "topics", "kinds", "edition", "numbers", "questions", "title", "homework", "revised"];
+    const KEYS: [&str; 12] = [
+        "seed",
+        "n",
+        "minutes",
+        "topics",
+        "kinds",
+        "edition",
+        "numbers",
+        "questions",
+        "written",
+        "title",
+        "homework",
+        "revised",
+    ];
 
     /// Returns whether a lecturer has set it, and so expects its report.
     pub fn is_homework(&self) -> bool {
@@ -89,7 +103,7 @@ impl ExamConfig {
 
     /// Returns the page's heading.
     pub fn name(&self) -> &str {
-        if self.is_homework() { &self.title } else { "Exam" }
+        if self.is_homework() { &self.title } else { "Mock exam" }
     }
 
     /// Parses a query, which may refer to any of `all_topics`.
@@ -107,7 +121,8 @@ impl ExamConfig {
             kinds: take_choice(&mut params, "kinds", default.kinds, KINDS),
             edition: take_edition(&mut params, ExamConfig::has_seed(query)),
             has_own_numbers: take_choice(&mut params, "numbers", false, NUMBERS),
-            chosen: take_chosen(&mut params),
+            chosen: take_ids(&mut params, "questions"),
+            written: take_ids(&mut params, "written"),
             title: printable(&params.take_text("title").unwrap_or_default())
                 .chars()
                 .take(ExamConfig::TITLE_MAX)
@@ -130,6 +145,7 @@ impl ExamConfig {
         let mut pairs = self.pairs((!implied.eq(ids)).then(|| ("topics", ids.join(","))));
         pairs.extend(edition_param(self.edition));
         pairs.extend((!self.chosen.is_empty()).then(|| ("questions", self.chosen.join(","))));
+        pairs.extend((!self.written.is_empty()).then(|| ("written", self.written.join(","))));
         pairs.extend(self.is_homework().then(|| ("title", self.title.clone())));
         if self.revised_at > 0 {
             pairs.push(("revised", self.revised_at.to_string()));
@@ -195,6 +211,7 @@ impl Default for ExamConfig {
             edition: CARD_EDITION,
             has_own_numbers: false,
             chosen: Vec::new(),
+            written: Vec::new(),
             title: String::new(),
             homework_id: String::new(),
             revised_at: 0,
@@ -207,13 +224,13 @@ fn take_minutes(params: &mut QueryParams) -> Option<u8> {
     Some(params.take("minutes", DEFAULT_MINUTES, parse)).filter(|minutes| *minutes > 0)
 }
 
-/// Consumes the `questions` parameter. An id that is repeated counts once.
-fn take_chosen(params: &mut QueryParams) -> Vec<String> {
-    let text = params.take_text("questions").unwrap_or_default();
+/// Consumes a parameter that lists questions. An id that is repeated counts once.
+fn take_ids(params: &mut QueryParams, key: &'static str) -> Vec<String> {
+    let text = params.take_text(key).unwrap_or_default();
     let mut ids: Vec<String> = Vec::new();
     for id in text.split(',').map(str::trim).filter(|id| !id.is_empty()) {
         if ids.len() == usize::from(ExamConfig::N_MAX) {
-            params.warn("questions", format!("an exam has at most {}; the others were left out", ExamConfig::N_MAX));
+            params.warn(key, format!("an exam has at most {}; the others were left out", ExamConfig::N_MAX));
             break;
         }
         if !ids.iter().any(|known| known == id) {
@@ -250,7 +267,7 @@ pub fn take_topics(
     for id in ids.iter().filter(|id| !all_topics.iter().any(|topic| topic.id == **id)) {
         let problem = match id.strip_prefix(OWN_PREFIX) {
             Some(deck) => format!(
-                "the deck `{}` is not in this browser; ask the sender for the whole link, or open its file under “Your own decks”",
+                "the deck `{}` is not in this browser; ask the sender for the whole link, or open its file under “Your notes”",
                 truncate(deck)
             ),
             None => format!("there is no topic `{}`; it was left out", truncate(id)),
@@ -291,7 +308,7 @@ mod tests {
             assert_eq!(ExamConfig::from_query(&config.to_query(), &known()).0, config, "{query}");
         }
         let (config, _) = ExamConfig::from_query("topics=quorums,cap", &known());
-        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=5");
+        assert_eq!(config.to_query(), "seed=1&n=20&minutes=20&topics=quorums,cap&edition=6");
         assert_eq!(config.to_unseeded_query(), "n=20&minutes=20&topics=quorums,cap");
         assert_eq!([config.to_query(), config.to_unseeded_query()].map(|it| ExamConfig::has_seed(&it)), [true, false]);
     }

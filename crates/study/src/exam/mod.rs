@@ -8,6 +8,7 @@
 //! A link with a seed fixes its questions. A new exam is drawn once, with regard to the student's `history`, and its link
 //! then lists what was drawn. `balanced` draws the questions, and `sampling` does so for links of the first three editions.
 //! The seed also determines the numbers and the order of the choices. Each card and each part of a problem is an [`Item`].
+//! A mock exam ends with `written` questions, which the student marks.
 //!
 //! Each exam has an id (`identity`), by which its [`Attempt`] is found among those in localStorage. A corrected homework
 //! keeps its id, so the attempt continues under the new link.
@@ -36,6 +37,7 @@ pub mod report_escape;
 mod sampling;
 mod sitting;
 mod tab;
+mod written;
 
 pub use answer::Change;
 pub use askable::Askable;
@@ -49,3 +51,4 @@ pub use question_set::{PoseProblem, QuestionSet};
 pub use report::{Report, format_duration};
 pub use sitting::{Mismatch, ShownAnswer, Sitting, Version};
 pub use tab::AttemptTab;
+pub use written::{WRITTEN_CHARS_MAX, WrittenAnswer, WrittenQuestion};

@@ -13,6 +13,7 @@ use super::history::PracticeHistory;
 use super::item::{ExamTask, Item, ProblemPart, question_id};
 use super::received_link::cards_in_link;
 use super::sampling::{Pool, sample};
+use super::written::WrittenQuestion;
 use crate::problem::{LETTERS, Problem, ProblemKind};
 use crate::question::{Question, QuestionKind};
 
@@ -27,6 +28,8 @@ pub type PoseProblem = fn(lab: &str, number: u32) -> Option<Problem>;
 pub struct QuestionSet {
     /// The cards and the parts of problems, in the order they are asked.
     pub items: Vec<Item>,
+    /// The questions that follow the items. No other field or method counts them.
+    pub written: Vec<WrittenQuestion>,
     /// Short hash of the questions, their choices, their order and the time limit.
     pub fingerprint: String,
     /// Whether any question has numbers that can differ between students.
@@ -48,16 +51,22 @@ impl ExamConfig {
     /// course. A link of an earlier edition does so as it is.
     #[must_use]
     pub fn with_listed_questions(&self, history: Option<PracticeHistory>) -> ExamConfig {
-        if self.edition < LISTING_EDITION || !self.chosen.is_empty() {
+        if self.edition < LISTING_EDITION || self.lists_questions() {
             return self.clone();
         }
 
-        let chosen = self.draw(&[], history).iter().map(|question| question.id().to_owned()).collect();
-        ExamConfig { chosen, ..self.clone() }
+        let written = self.draw_written(self.draw(&[], history).len(), history);
+        let others = ExamConfig { n: self.n - written.len() as u8, ..self.clone() };
+        let chosen = others.draw(&[], history).iter().map(|question| question.id().to_owned()).collect();
+        ExamConfig { chosen, written, ..self.clone() }
+    }
+
+    fn lists_questions(&self) -> bool {
+        !self.chosen.is_empty() || !self.written.is_empty()
     }
 
     fn draw(&self, excluded: &[Askable], history: Option<PracticeHistory>) -> Vec<Askable> {
-        if !self.chosen.is_empty() {
+        if self.lists_questions() {
             let all = self.in_topics();
             return self.chosen.iter().filter_map(|id| all.iter().copied().find(|it| it.id() == id)).collect();
         }
@@ -119,7 +128,8 @@ impl QuestionSet {
         let questions = config.questions();
         let items = items(&questions, config, &|_| config.seed, pose);
         let fingerprint = fingerprint(&items, config.minutes);
-        QuestionSet { items, fingerprint, varies: questions.iter().any(|it| it.varies()) }
+        let varies = questions.iter().any(|it| it.varies());
+        QuestionSet { items, written: config.written_questions(), fingerprint, varies }
     }
 
     /// Counts the questions. A problem is one, however many parts it has.
@@ -144,7 +154,7 @@ impl QuestionSet {
     /// Returns these questions with an attempt's numbers.
     pub(super) fn with_numbers_of(&self, config: &ExamConfig, attempt: &Attempt, pose: PoseProblem) -> QuestionSet {
         let items = items_of_attempt(&config.questions(), config, attempt, pose);
-        QuestionSet { items, fingerprint: self.fingerprint_with(config.minutes), varies: self.varies }
+        QuestionSet { items, fingerprint: self.fingerprint_with(config.minutes), ..self.clone() }
     }
 
     /// Returns the questions that an attempt at this exam was begun with, even if cards have been added or reworded
@@ -163,7 +173,7 @@ impl QuestionSet {
         if is_damaged {
             return None;
         }
-        Some(QuestionSet { items, fingerprint, varies: self.varies })
+        Some(QuestionSet { items, fingerprint, ..self.clone() })
     }
 }
 

@@ -10,6 +10,7 @@ use super::item::Item;
 use super::question_set::{PoseProblem, QuestionSet};
 use super::received_link;
 use super::tab::AttemptTab;
+use super::written::WrittenQuestion;
 use crate::progress::storage::Storage;
 use crate::question::Response;
 
@@ -174,9 +175,31 @@ impl Sitting {
         &self.version.questions.items
     }
 
-    /// Returns the index of the current question.
+    pub fn written(&self) -> &[WrittenQuestion] {
+        &self.version.questions.written
+    }
+
+    /// Counts the items and the written questions, which follow them.
+    pub fn n_positions(&self) -> usize {
+        self.items().len() + self.written().len()
+    }
+
+    /// Returns the written question at a position, if it is one.
+    pub fn written_at(&self, position: usize) -> Option<WrittenQuestion> {
+        self.written().get(position.checked_sub(self.items().len())?).copied()
+    }
+
+    /// Returns the number of the question at a position, with the letter of its part.
+    pub fn label(&self, position: usize) -> String {
+        match self.items().get(position) {
+            Some(item) => item.label.clone(),
+            None => (self.version.questions.n_questions() + position - self.items().len() + 1).to_string(),
+        }
+    }
+
+    /// Returns the position of the current question.
     pub fn at(&self) -> usize {
-        self.attempt.at.min(self.answers.len().saturating_sub(1))
+        self.attempt.at.min(self.n_positions().saturating_sub(1))
     }
 
     /// Changes and saves the latest state of the attempt, unless it has been handed in or its time is up.

@@ -94,6 +94,12 @@ impl Review {
     /// The CSV header row.
     pub const HEADER: &str = "card,at,rating,how,misconception,zone";
 
+    /// Creates the review of an answer that is given `now`.
+    pub fn new(card: &str, rating: Rating, mode: AnswerMode, now: LocalTime) -> Review {
+        let utc_offset_min = Some(now.utc_offset_min);
+        Review { card: card.to_owned(), at: now.at, rating: Some(rating), mode, misconception: None, utc_offset_min }
+    }
+
     /// Parses a CSV line.
     pub fn parse(line: &str) -> Option<Review> {
         let [card, at, rating, mode, misconception, zone] = cells(line)?;

@@ -81,7 +81,7 @@ pub const PROGRESS: StoredDocument =
 /// The user's decks.
 pub const DECKS: StoredDocument = StoredDocument { key: "faultline.decks", fallback_key: "faultline.decks.v1" };
 /// The attempts at exams and homework.
-pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallback_key: "faultline.exam.v2" };
+pub const EXAM: StoredDocument = StoredDocument { key: "faultline.exam", fallback_key: "faultline.exam.v3" };
 
 /// The activity in labs and lessons.
 pub const ACTIVITY: StoredDocument =
@@ -114,9 +114,9 @@ impl StoredDocument {
         let mut texts = StoredTexts::new();
         let numbered = (2..=9).map(|n| format!("{}.damaged.{n}", self.key));
         let mut keys = vec![self.key.to_owned(), self.fallback_key.to_owned()];
-        // A tab that still runs the release with the first format writes there.
-        keys.push(format!("{}.v1", self.key));
-        keys.dedup();
+        // A tab that still runs a release with an earlier format writes there.
+        let numbered_keys = (1..).map(|version| format!("{}.v{version}", self.key));
+        keys.extend(numbered_keys.take_while(|key| key != self.fallback_key));
         keys.push(format!("{}.damaged", self.key));
         for key in keys.into_iter().chain(numbered) {
             if let Some(text) = storage.read(&key)? {

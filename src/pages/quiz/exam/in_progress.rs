@@ -5,6 +5,7 @@ use faultline_study::exam::{Change, ExamTask, Item, ProblemPart, ShownAnswer, Si
 use faultline_study::problem::LETTERS;
 use faultline_study::question::{Question, QuestionKind, Response};
 use faultline_ui::dialog::Dialog;
+use faultline_ui::icon::{self, icon};
 use faultline_ui::notice::notice;
 use faultline_ui::widgets::{checkbox, dynamic_text, hint, placeholder};
 use yew::prelude::*;
@@ -13,7 +14,10 @@ use super::numbers::{NumberState, numbers};
 use super::other_attempts::leave_attempt;
 use super::part_view::{PartFrame, part_controls};
 use super::storage::AttemptHandle;
-use crate::pages::quiz::card_view::{AnswerControls, CardFrame, CardPhase, answer_controls, key_hint};
+use super::written;
+use crate::pages::quiz::card_view::{
+    AnswerControls, CardFrame, CardPhase, Footer, answer_controls, onward_button, plain_button, top_bar,
+};
 
 const MINUTE_MS: u64 = 60_000;
 /// The remaining times that are announced, the shortest first.
@@ -35,9 +39,9 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
     let Some(sitting) = handle.sitting.as_deref() else { return placeholder() };
     let config = &sitting.version.config;
     let at = sitting.at();
-    let Some(item) = sitting.items().get(at) else {
-        return html! { <p class="page">{ "These topics have no questions that a page can mark." }</p> };
-    };
+    if sitting.n_positions() == 0 {
+        return html! { <p class="page">{ "These topics have no questions." }</p> };
+    }
 
     let on_move = {
         let handle = handle.clone();
@@ -50,72 +54,83 @@ pub fn ExamPaper(ExamPaperProps { handle }: &ExamPaperProps) -> Html {
     let on_hand_in = set_confirming.reform(|_: MouseEvent| true);
     let dialog = is_confirming.then(|| confirmation(sitting, handle, set_confirming.reform(|_| false)));
 
-    let place = format!("{} of {}", item.label, sitting.version.questions.n_questions());
-    let actions = actions(sitting, handle, &on_move, &on_hand_in);
-    let note = correction_note(sitting.answers[at].change.as_ref(), correction_position == Some(at));
-    let question = question(sitting, handle, format!("Question {place}"), actions, note);
+    let name = format!("Question {} of {}", sitting.label(at), n_questions(sitting));
+    let footer = footer(sitting, handle, &on_move, on_hand_in);
+    let question = match sitting.written_at(at) {
+        Some(question) => written::open_question(question, sitting, handle, name.clone(), footer),
+        None => {
+            let note = correction_note(sitting.answers[at].change.as_ref(), correction_position == Some(at));
+            question(sitting, handle, name.clone(), footer, note)
+        }
+    };
 
     let left_ms = sitting.attempt.clock.left_ms(config.limit_ms());
-    let has_time_limit = config.minutes.is_some();
-    let timer = has_time_limit.then(|| {
-        let text = format!("{} left", format_countdown(left_ms));
-        html! { <p class="time-left" role="timer" aria-live="off">{ text }</p> }
+    let timer = config.minutes.map(|_| {
+        let left = html! { <>{ format_countdown(left_ms) }<span class="hidden-name">{ " left" }</span></> };
+        html! { <p class="time-left" role="timer" aria-live="off">{ icon(icon::CLOCK) }{ left }</p> }
     });
-    let tip =
-        item.card().map_or("A part that builds on a wrong answer earns no marks.", |question| key_hint(question.card));
+    let states = (0..sitting.n_positions()).map(|position| number_state(sitting, position));
+    let bar = html! {
+        <>
+            <p class="hidden-name" data-announce="">{ dynamic_text(name) }</p>
+            { numbers(states, at, &on_move) }
+            <>{ for timer }</>
+        </>
+    };
 
     html! {
         <div class="page card-set exam sitting">
-            <div class="set-header">
-                <h1 tabindex="-1" dir="auto">{ config.name() }</h1>
-                <p class="card-place" data-announce="">{ dynamic_text(place) }</p>
-                { numbers(sitting.items().iter().zip(&sitting.answers).map(number_state), at, &on_move) }
-                <>{ for timer }</>
-                <button type="button" onclick={on_hand_in}>{ "Hand in" }</button>
-            </div>
+            { top_bar(config.name(), bar) }
             <p class="hidden-name" data-announce="">{ time_warning(left_ms, config.minutes.unwrap_or_default()) }</p>
             { storage_warning(handle) }
             <div>{ question }</div>
-            <div class="exam-foot">
-                <p class="study-more">{ dynamic_text(tip) }</p>
-                { leave_attempt(handle, config.is_homework()) }
-            </div>
+            { leave_attempt(handle, config.is_homework()) }
             <>{ for dialog }</>
         </div>
     }
 }
 
-/// Renders the buttons below the current question.
-fn actions(
-    sitting: &Sitting,
-    handle: &AttemptHandle,
-    on_move: &Callback<usize>,
-    on_hand_in: &Callback<MouseEvent>,
-) -> Html {
-    let at = sitting.at();
-    let on_previous = on_move.reform(move |_: MouseEvent| at.saturating_sub(1));
-    let is_last = at + 1 == sitting.answers.len();
-    let (name, on_next) =
-        if is_last { ("Hand in", on_hand_in.clone()) } else { ("Next", on_move.reform(move |_| at + 1)) };
+/// Counts all questions, including the written ones.
+pub fn n_questions(sitting: &Sitting) -> usize {
+    sitting.version.questions.n_questions() + sitting.written().len()
+}
 
-    let handle = handle.clone();
-    let item = sitting.items()[at].clone();
-    let on_flag = move |is_on| {
-        let item = item.clone();
-        handle.update(move |attempt| attempt.flag(&item, is_on));
-    };
-
-    html! {
-        <>
-            <button type="button" class="plain" disabled={at == 0} onclick={on_previous}>{ "Previous" }</button>
-            <span>{ checkbox("flag", "Flag for later".to_owned(), sitting.answers[at].is_flagged, on_flag) }</span>
-            <button type="button" class="primary" onclick={on_next}>{ name }</button>
-        </>
+fn is_answered(sitting: &Sitting, position: usize) -> bool {
+    match sitting.written_at(position) {
+        Some(question) => !sitting.attempt.written_answer(question).is_blank(),
+        None => sitting.answers[position].response.is_some(),
     }
 }
 
+fn footer(
+    sitting: &Sitting,
+    handle: &AttemptHandle,
+    on_move: &Callback<usize>,
+    on_hand_in: Callback<MouseEvent>,
+) -> Footer {
+    let at = sitting.at();
+    let flag = sitting.items().get(at).map(|item| {
+        let handle = handle.clone();
+        let item = item.clone();
+        checkbox("flag", "Flag for later".to_owned(), sitting.answers[at].is_flagged, move |is_on| {
+            handle.update(|attempt| attempt.flag(&item, is_on));
+        })
+    });
+
+    let (hand_in, main_button) = if at + 1 == sitting.n_positions() {
+        (None, onward_button("Hand in", on_hand_in))
+    } else {
+        (Some(plain_button("Hand in", on_hand_in)), onward_button("Next", on_move.reform(move |_| at + 1)))
+    };
+    let n_open = (0..sitting.n_positions()).filter(|position| !is_answered(sitting, *position)).count();
+    let status = if n_open == 0 { "All answered".to_owned() } else { format!("{n_open} still to answer") };
+
+    let tools = html! { <><span>{ hand_in }</span><span>{ flag }</span></> };
+    Footer { tools, status: dynamic_text(status), buttons: main_button }
+}
+
 /// Renders the current question, with `note` above its controls.
-fn question(sitting: &Sitting, handle: &AttemptHandle, name: String, actions: Html, note: Html) -> Html {
+fn question(sitting: &Sitting, handle: &AttemptHandle, name: String, footer: Footer, note: Html) -> Html {
     let at = sitting.at();
     let item = &sitting.items()[at];
     let response = sitting.answers[at].response.as_ref();
@@ -125,14 +140,14 @@ fn question(sitting: &Sitting, handle: &AttemptHandle, name: String, actions: Ht
     match &item.task {
         ExamTask::Card(question) => html! {
             <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
-                phase={CardPhase::Exam} {name} {actions}>
+                phase={CardPhase::Exam} {name} {footer}>
                 { note }
                 { card_controls(question, response, reading, on_change) }
             </CardFrame>
         },
         ExamTask::Part(part) => html! {
             <PartFrame key={item.id()} part={part.clone()} response={response.cloned()}
-                on_change={Some(on_change.clone())} {name} {actions}>
+                on_change={Some(on_change.clone())} {name} {footer}>
                 { note }
                 { part_controls(part.part(), response, &reading, &on_change) }
                 { for earlier_numbers(part, &sitting.answers[..at]) }
@@ -155,12 +170,14 @@ fn correction_note(change: Option<&Change>, is_corrected: bool) -> Html {
     html! { <p class="notice correction" data-announce="">{ dynamic_text(text.to_owned()) }</p> }
 }
 
-fn number_state((item, answer): (&Item, &ShownAnswer)) -> NumberState {
-    let is_answered = answer.response.is_some();
+fn number_state(sitting: &Sitting, position: usize) -> NumberState {
+    let is_answered = is_answered(sitting, position);
+    let is_flagged = sitting.answers.get(position).is_some_and(|answer| answer.is_flagged);
+
     let answered = if is_answered { "answered" } else { "not answered" };
-    let flagged = if answer.is_flagged { ", flagged" } else { "" };
-    let class = classes!(is_answered.then_some("filled"), answer.is_flagged.then_some("flagged"));
-    NumberState { label: item.label.clone(), class, sign: "", words: format!("{answered}{flagged}") }
+    let flagged = if is_flagged { ", flagged" } else { "" };
+    let class = classes!(is_answered.then_some("filled"), is_flagged.then_some("flagged"));
+    NumberState { label: sitting.label(position), class, sign: "", words: format!("{answered}{flagged}") }
 }
 
 /// Returns the callback that saves a response. Every keystroke is saved, because time may run out at any moment.
@@ -227,8 +244,11 @@ fn confirmation(sitting: &Sitting, handle: &AttemptHandle, on_close: Callback<Ev
 }
 
 fn last_checks(sitting: &Sitting) -> String {
-    let list = |label, is_listed| question_list(sitting, label, is_listed);
-    let unanswered = list("You have not answered", |_, answer| answer.response.is_none());
+    let list = |label, is_listed: fn(&Item, &ShownAnswer) -> bool| {
+        let is_listed = |at: usize| sitting.items().get(at).is_some_and(|item| is_listed(item, &sitting.answers[at]));
+        question_list(sitting, label, is_listed)
+    };
+    let unanswered = question_list(sitting, "You have not answered", |at| !is_answered(sitting, at));
     let unreadable =
         list("Check the number or its unit in", |item, answer| item.reading(answer.response.as_ref()).is_err());
     let reworded = list("You answered an earlier wording of", |_, answer| answer.change == Some(Change::Reworded));
@@ -239,9 +259,9 @@ fn last_checks(sitting: &Sitting) -> String {
 }
 
 /// Returns a sentence that starts with `label` and names the listed questions, or nothing if there are none.
-fn question_list(sitting: &Sitting, label: &str, is_listed: fn(&Item, &ShownAnswer) -> bool) -> String {
-    let listed = sitting.items().iter().zip(&sitting.answers).filter(|(item, answer)| is_listed(item, answer));
-    let numbers: Vec<&str> = listed.map(|(item, _)| item.label.as_str()).collect();
+fn question_list(sitting: &Sitting, label: &str, is_listed: impl Fn(usize) -> bool) -> String {
+    let numbers: Vec<String> =
+        (0..sitting.n_positions()).filter(|at| is_listed(*at)).map(|at| sitting.label(at)).collect();
     let noun = match numbers.len() {
         0 => return String::new(),
         1 => "question",

@@ -1,4 +1,4 @@
-//! The page before an exam: what to expect, and a Begin button.
+//! The page before an exam: what to expect, its length, and a Begin button.
 
 use std::rc::Rc;
 
@@ -10,14 +10,30 @@ use faultline_platform::route::Route;
 use faultline_platform::{browser, embed};
 use faultline_study::exam::{ExamConfig, Mismatch, Paper, QuestionFilter, QuestionSet};
 use faultline_ui::notice::query_warnings;
-use faultline_ui::widgets::{client_only, dynamic_text};
+use faultline_ui::widgets::{client_only, dynamic_text, select};
 use yew::prelude::*;
 
+use super::earlier::earlier_exams;
 use super::other_attempts::{attempts_at_this_exam, mismatch_notice, other_exam};
 use super::storage::AttemptHandle;
+use crate::pages::common::sketches;
+use crate::pages::quiz::card_view::{CardTable, Footer};
+
+/// A length that a mock exam can have.
+pub struct Length {
+    pub n_questions: u8,
+    minutes: u8,
+}
+
+/// The lengths on offer, starting with the default.
+pub const LENGTHS: [Length; 3] = [
+    Length { n_questions: 8, minutes: 20 },
+    Length { n_questions: 16, minutes: 40 },
+    Length { n_questions: 24, minutes: 60 },
+];
 
 /// The advice for a deck that has only cards which students mark themselves.
-pub const NO_EXAM_CARDS: &str = "An exam needs cards with wrong choices, steps or a unit, and these have none. \
+pub const NO_EXAM_CARDS: &str = "Homework needs cards with wrong choices, steps or a unit, and these have none. \
                                  Save the deck as CSV, add columns such as “wrong 1” and “wrong 2”, and open it again.";
 
 const EMPTY: &str =
@@ -54,7 +70,7 @@ impl ExamSetup {
     }
 
     fn n_questions(&self) -> Option<usize> {
-        self.questions().map(QuestionSet::n_questions)
+        self.questions().map(|questions| questions.n_questions() + questions.written.len())
     }
 
     /// Returns the callback that starts the attempt and its timer.
@@ -76,30 +92,39 @@ pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html)
     let is_drawn_here = value_of(&setup.site.location.query, "questions").is_none();
     let shortage = setup.n_questions().map_or("", |n| shortage(config, n, is_drawn_here));
 
+    let front = html! {
+        <>
+            <p class="eyebrow">{ dynamic_text(topics_sentence(&topics) + shortage) }</p>
+            { setup.n_questions().map_or(loading, |n| headline(config, n)) }
+            { rules(setup) }
+        </>
+    };
+    let back = html! {
+        <>
+            <div class="step-picture squared">{ sketches::exam() }</div>
+            <div class="exam-more">
+                { attempts_at_this_exam(&setup.site, &setup.attempt) }
+                { earlier_exams(setup.attempt.all_attempts()) }
+                { for_teachers(setup) }
+            </div>
+        </>
+    };
+    let footer =
+        Footer { tools: length_field(setup), buttons: client_only(|| begin_button(setup)), ..Footer::default() };
+
     html! {
         <div class="exam-door">
             { query_warnings(warnings) }
             <div>{ setup.earlier_work() }</div>
-            { setup.questions().map_or(loading, |questions| lead(config, questions)) }
-            <p>{ dynamic_text(topics_sentence(&topics) + shortage) }</p>
-            { client_only(|| begin_button(setup)) }
-            { rules(setup) }
-            { attempts_at_this_exam(&setup.site, &setup.attempt) }
-            <p hidden={config.is_homework()}>
-                { "To practise with other topics or another length, set up an exam on the " }
-                <Link to={Route::Quiz}>{ "Quiz page" }</Link>
-                { "." }
-            </p>
-            { for_teachers(setup) }
+            { CardTable { name: "Before you begin".into(), class: classes!("set-summary"), front, back, footer }.view() }
         </div>
     }
 }
 
 /// Renders the exam's size and time limit, or why it is empty.
-fn lead(config: &ExamConfig, questions: &QuestionSet) -> Html {
-    let n = questions.n_questions();
-    if n == 0 {
-        let lacks_exam_cards = config.has_own_deck() && config.kinds == QuestionFilter::All;
+fn headline(config: &ExamConfig, n_questions: usize) -> Html {
+    if n_questions == 0 {
+        let lacks_exam_cards = config.has_own_deck() && config.kinds == QuestionFilter::All && config.is_homework();
         return html! { <p class="lead">{ if lacks_exam_cards { NO_EXAM_CARDS } else { EMPTY } }</p> };
     }
 
@@ -108,12 +133,28 @@ fn lead(config: &ExamConfig, questions: &QuestionSet) -> Html {
         QuestionFilter::Predictions => "prediction",
         QuestionFilter::Calculations => "calculation",
     };
-    let marks = if questions.has_parts() { format!(", {} marks", questions.n_marks()) } else { String::new() };
     let limit = match config.minutes {
-        Some(minutes) => pluralise(minutes.into(), "minute"),
-        None => "no time limit".to_owned(),
+        Some(minutes) => format!(" in {}", pluralise(minutes.into(), "minute")),
+        None => ", no time limit".to_owned(),
     };
-    html! { <p class="lead">{ dynamic_text(format!("{}{marks}, {limit}", pluralise(n, noun))) }</p> }
+    html! { <h2 class="headline">{ dynamic_text(pluralise(n_questions, noun) + &limit) }</h2> }
+}
+
+/// Renders the choice of length, unless the link has fixed the questions.
+fn length_field(ExamSetup { site, config, .. }: &ExamSetup) -> Html {
+    if ExamConfig::has_seed(&site.location.query) || config.is_homework() {
+        return Html::default();
+    }
+
+    let query_of = |length: &Length| {
+        ExamConfig { n: length.n_questions, minutes: Some(length.minutes), ..config.clone() }.to_unseeded_query()
+    };
+    let mut options: Vec<_> = LENGTHS.iter().map(|it| (query_of(it), pluralise(it.minutes.into(), "minute"))).collect();
+    let current = config.to_unseeded_query();
+    if options.iter().all(|(query, _)| *query != current) {
+        options.push((current.clone(), "As in the link".to_owned()));
+    }
+    select("Length", options, &current, site.replace_query.clone())
 }
 
 fn begin_button(setup: &ExamSetup) -> Html {
@@ -124,11 +165,9 @@ fn begin_button(setup: &ExamSetup) -> Html {
     let has_questions = setup.n_questions().is_some_and(|n| n > 0);
 
     html! {
-        <p>
-            <button type="button" {class} onclick={setup.on_begin()} disabled={!has_questions}>
-                { dynamic_text(if is_older { "Begin this older version" } else { "Begin" }) }
-            </button>
-        </p>
+        <button type="button" {class} onclick={setup.on_begin()} disabled={!has_questions}>
+            { dynamic_text(if is_older { "Begin this older version" } else { "Begin" }) }
+        </button>
     }
 }
 
@@ -142,17 +181,27 @@ fn rules(setup: &ExamSetup) -> Html {
     };
     let has_own_numbers = config.has_own_numbers && setup.questions().is_some_and(|questions| questions.varies);
 
+    let n_written = setup.questions().map_or(0, |questions| questions.written.len());
+    let kinds = match n_written {
+        0 => " You can change your answers until you hand in.".to_owned(),
+        1 => " One question needs a written answer.".to_owned(),
+        n => format!(" {n} of the questions need a written answer."),
+    };
+
     html! {
-        <ul class="prose">
-            <li>{ dynamic_text(closing) }</li>
-            <li hidden={!has_own_numbers}>
-                { "Your calculations and problems have numbers of their own, so other students’ answers will differ." }
+        <ol class="rules">
+            <li>
+                <b>{ "Answer in any order." }</b>{ dynamic_text(kinds) }
+                <span hidden={!has_own_numbers}>
+                    { " Your calculations and problems have numbers of their own, so other students’ answers will differ." }
+                </span>
             </li>
-            <li>{ "You can answer in any order and change your answers. They are marked when you hand in." }</li>
+            <li><b>{ "Hand in. " }</b>{ dynamic_text(closing) }</li>
+            <li hidden={n_written == 0}><b>{ "Mark your written answers" }</b>{ " against the points of a model answer." }</li>
             <li hidden={!config.is_homework()}>
-                { "Then you send your report to your teacher. This page sends nothing by itself." }
+                <b>{ "Send your report" }</b>{ " to your teacher. This page sends nothing by itself." }
             </li>
-        </ul>
+        </ol>
     }
 }
 
@@ -172,7 +221,7 @@ fn for_teachers(setup: &ExamSetup) -> Html {
 
 /// Says so if the exam has only `n` of the questions that its link asks for.
 fn shortage(config: &ExamConfig, n: usize, is_drawn_here: bool) -> &'static str {
-    match config.chosen.len() {
+    match config.chosen.len() + config.written.len() {
         n_chosen if (1..n_chosen).contains(&n) => {
             " Some questions of this link are missing. Ask your teacher for the whole link."
         }

@@ -1,9 +1,10 @@
-//! The exam page: the questions and the report. The Quiz page and a lecturer's course set exams up.
+//! The exam page: a mock exam, or a lecturer's homework.
 //!
-//! The query string determines the questions, and `storage` persists the answers. The page shows one of three views:
-//! the `landing` page, the exam `in_progress`, or the `report`, whose questions open in a
-//! `review` (`review=3`). Each exam has its own attempt, and `other_attempts` leads to the rest.
+//! The query string determines the questions, and `storage` persists the answers. The page shows the `landing`
+//! page, the exam `in_progress`, the marking of its `written` answers, or the `report`, whose questions open in a `review`
+//! (`review=3`). Each exam has its own attempt. `other_attempts` leads to the rest at this exam, and `earlier` to other exams.
 
+mod earlier;
 mod in_progress;
 mod landing;
 mod numbers;
@@ -12,9 +13,11 @@ mod part_view;
 pub mod problem_code;
 mod report;
 mod review;
+mod scores;
 mod sending;
 mod size_fields;
 mod storage;
+mod written;
 
 use std::rc::Rc;
 
@@ -30,16 +33,15 @@ use faultline_study::exam::{AttemptId, ExamConfig, PracticeHistory, QuestionSet,
 use faultline_study::progress::activity::use_activity;
 use faultline_study::progress::{self, use_progress};
 use faultline_study::question::AnswerText;
-use faultline_ui::widgets::dynamic_text;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 pub use self::landing::NO_EXAM_CARDS;
-use self::landing::{ExamSetup, landing_page};
+use self::landing::{ExamSetup, LENGTHS, landing_page};
 use self::problem_code::{pose, use_problem_code};
 pub use self::size_fields::size_fields;
 use self::storage::{AttemptHandle, use_attempt};
-use super::card_view::{use_card_keys, use_glossary};
+use super::card_view::{top_bar, use_card_keys, use_glossary};
 use super::due::use_study_scope_with;
 
 /// An exam's landing page, its questions or its report, depending on how far the attempt is.
@@ -53,6 +55,7 @@ pub fn ExamPage() -> Html {
     let (mut config, warnings) = ExamConfig::from_query(query, &scope.all_topics);
     if query.is_empty() {
         config.topics = scope.exam_topics();
+        config.n = LENGTHS[0].n_questions;
     }
     let has_seed = ExamConfig::has_seed(&site.location.query);
     if let Some(seed) = use_random_seed(has_seed) {
@@ -70,21 +73,23 @@ pub fn ExamPage() -> Html {
     let is_submitted = attempt.submitted_at().is_some();
     use_glossary(is_submitted);
 
-    if let Some(report) = attempt.report() {
-        return match reviewed_position.filter(|at| report.shows_key() && *at < report.answers.len()) {
-            Some(at) => review::review(&site, &report, at),
-            None => report::report(&site, &report, &attempt),
+    if let Some((sitting, report)) = attempt.sitting.as_deref().zip(attempt.report()) {
+        let reviewed_position = reviewed_position.filter(|at| report.shows_key() && *at < sitting.n_positions());
+        return match (written::first_unmarked(sitting), reviewed_position) {
+            (Some(at), _) => html! { <written::Marking handle={attempt.clone()} {at} /> },
+            (None, Some(at)) => review::review(&site, &report, &attempt, sitting, at),
+            (None, None) => report::report(&site, &report, &attempt, sitting),
         };
     }
     if attempt.sitting.is_some() {
         return html! { <in_progress::ExamPaper handle={attempt.clone()} /> };
     }
 
-    let heading = dynamic_text(config.name().to_owned());
+    let heading = top_bar(config.name(), Html::default());
     let setup = ExamSetup { site, config, attempt, questions };
     let warnings = if scope.is_loaded { &*warnings } else { &[] };
     let body = landing_page(&setup, warnings, loading.view());
-    html! { <div key="setup" class="page exam"><h1 tabindex="-1" dir="auto">{ heading }</h1>{ body }</div> }
+    html! { <div key="setup" class="page card-set exam">{ heading }{ body }</div> }
 }
 
 /// Loads an exam's cards and problems. Returns whether all have loaded, and the state of what is loading.
@@ -195,7 +200,8 @@ fn use_post_answers(attempt: &AttemptHandle) {
 #[hook]
 fn use_focus(attempt: &AttemptHandle, reviewed: Option<usize>) {
     let sitting = attempt.sitting.as_deref();
-    let position = sitting.map(|it| (it.attempt.id(), it.attempt.submitted_at.is_some(), it.at(), reviewed));
+    let position = sitting
+        .map(|it| (it.attempt.id(), it.attempt.submitted_at.map(|_| written::first_unmarked(it)), it.at(), reviewed));
     use_effect_with(position, move |position| {
         if position.is_some() {
             browser::scroll_up_to(".set-header");

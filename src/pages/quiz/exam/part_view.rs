@@ -11,11 +11,10 @@ use faultline_study::exam::ProblemPart;
 use faultline_study::problem::marking::{PartVerdict, judge};
 use faultline_study::problem::{Expected, Figure, LETTERS, Part, SetQuestion};
 use faultline_study::question::Response;
-use faultline_ui::viewport::use_viewport;
 use faultline_ui::widgets::{hint, message};
 use yew::prelude::*;
 
-use crate::pages::quiz::card_view::{NumberField, choice_button};
+use crate::pages::quiz::card_view::{CardTable, Footer, NumberField, choice_button, use_stage_size};
 
 #[derive(Properties, PartialEq)]
 pub struct PartFrameProps {
@@ -25,39 +24,45 @@ pub struct PartFrameProps {
     pub on_change: Option<Callback<Option<Response>>>,
     /// The accessible name, such as "Question 3b of 10".
     pub name: AttrValue,
-    pub actions: Html,
+    /// The working of a marked part.
+    #[prop_or_default]
+    pub back: Html,
+    pub footer: Footer,
     /// The answer controls, or the marked answer.
     pub children: Html,
 }
 
 #[component]
-pub fn PartFrame(PartFrameProps { part, response, on_change, name, actions, children }: &PartFrameProps) -> Html {
-    let is_narrow = use_viewport().is_narrow;
+pub fn PartFrame(PartFrameProps { part, response, on_change, name, back, footer, children }: &PartFrameProps) -> Html {
+    let is_narrow = use_stage_size().is_narrow;
     let figure = figure(part, response.as_ref(), on_change.as_ref(), is_narrow);
 
     let is_marked = on_change.is_none();
-    let class = classes!("card", "card-view", "problem", is_marked.then_some("answered"));
+    let class = classes!("problem", "drawn", is_marked.then_some("answered"));
     let name_of_kind = match part.kind.n_parts {
         1 => "Problem".to_owned(),
         n => format!("Problem in {n} parts"),
     };
-    let place = format!("{name_of_kind} · {} · {}", part.kind.topic().title, pluralise(part.marks, "mark"));
+    let place = format!("{} · {name_of_kind} · {}", part.kind.topic().short, pluralise(part.marks, "mark"));
     let letter = if part.kind.n_parts > 1 { format!("({}) ", LETTERS[part.index]) } else { String::new() };
 
-    html! {
-        <article {class} aria-label={name} tabindex="-1">
-            <div class="card-text">
-                <p class="card-place">{ place }</p>
-                <h2 class="prompt" tabindex="-1">
-                    <span class="setup">{ message(&part.problem.statement) }{ " " }</span>
-                    <b>{ letter + &part.part().question }</b>
-                </h2>
-                <div class="card-answer">{ children.clone() }</div>
-            </div>
-            <div class="card-actions">{ actions.clone() }</div>
+    let front = html! {
+        <>
+            <p class="eyebrow">{ place }</p>
+            <h2 class="prompt" tabindex="-1">
+                <span class="setup">{ message(&part.problem.statement) }{ " " }</span>
+                <b>{ letter + &part.part().question }</b>
+            </h2>
+            <div class="card-answer">{ children.clone() }</div>
+        </>
+    };
+    let back = html! {
+        <>
             <div class="card-stage"><div class="card-scene squared">{ (part.problem.picture)(&figure) }</div></div>
-        </article>
-    }
+            <div class="card-told" hidden={!is_marked}>{ back.clone() }</div>
+        </>
+    };
+    CardTable { name: name.clone(), class, front, back, footer: footer.clone() }.view()
 }
 
 /// Returns the state of the problem's picture. While a part asks for a set, a press in the picture changes the set.
@@ -170,8 +175,8 @@ pub fn part_rows(part: &Part, response: Option<&Response>) -> Html {
     html! { <div class="marked-answer">{ given }{ for answer }</div> }
 }
 
-/// Renders the marked response, the mistake if it is a known one, and the working.
-pub fn marked_part(posed: &ProblemPart, response: Option<&Response>) -> Html {
+/// Renders the mistake if it is a known one, and the working.
+pub fn part_feedback(posed: &ProblemPart, response: Option<&Response>) -> Html {
     let part = posed.part();
     let note = match response.map(|response| judge(&part.expected, response)) {
         Some(PartVerdict::Wrong(Some(note)) | PartVerdict::Unmarked(note)) => {
@@ -186,7 +191,6 @@ pub fn marked_part(posed: &ProblemPart, response: Option<&Response>) -> Html {
     let revise = if is_right { None } else { revise_link(posed.kind, posed.index, retry, "") };
     html! {
         <>
-            { part_rows(part, response) }
             <div class="feedback">{ for note }{ working(part) }</div>
             <div class="card-links">
                 { for revise }

@@ -3,14 +3,15 @@
 use faultline_platform::navigation::{Link, Location, Site};
 use faultline_platform::query;
 use faultline_platform::route::{CHOSEN_KEY, Route};
-use faultline_study::exam::{ExamTask, Item, Report};
-use faultline_study::question::Grade;
-use faultline_ui::widgets::dynamic_text;
+use faultline_study::exam::{ExamTask, Report, Sitting};
 use yew::prelude::*;
 
+use super::in_progress::n_questions;
 use super::numbers::{NumberState, numbers};
-use super::part_view::{PartFrame, marked_part};
-use crate::pages::quiz::card_view::{CardFrame, CardPhase, marked_answer};
+use super::part_view::{PartFrame, part_feedback, part_rows};
+use super::storage::AttemptHandle;
+use super::written;
+use crate::pages::quiz::card_view::{CardFrame, CardPhase, Footer, answer_rows, feedback, top_bar};
 
 /// Precedes the number of the question, from 1, at the end of the exam's query.
 const MARKER: &str = "&review=";
@@ -31,19 +32,20 @@ pub fn navigator(site: &Site, report: &Report) -> Callback<Option<usize>> {
     })
 }
 
-pub fn review(site: &Site, report: &Report, at: usize) -> Html {
+pub fn review(site: &Site, report: &Report, handle: &AttemptHandle, sitting: &Sitting, at: usize) -> Html {
     let go_to = navigator(site, report);
-    let name = format!("Question {} of {}", report.questions.items[at].label, report.questions.n_questions());
-    let actions = html! { <>{ for buttons(report, at, &go_to) }</> };
-    let question = marked_question(report, at, name.clone(), actions);
+    let name = format!("Question {} of {}", sitting.label(at), n_questions(sitting));
+    let footer = Footer { buttons: buttons(report, at, &go_to).into_iter().collect(), ..Footer::default() };
+    let question = if at < report.answers.len() {
+        marked_question(report, at, name, footer)
+    } else {
+        written::marked_question(sitting, at, handle, name, footer)
+    };
 
+    let states = (0..sitting.n_positions()).map(|position| number_state(report, sitting, position));
     html! {
         <div key="review" class="page card-set exam">
-            <div class="set-header">
-                <h1 tabindex="-1" dir="auto">{ super::report::heading(report.config) }</h1>
-                <p class="card-place">{ dynamic_text(name) }</p>
-                { numbers(report.items().map(number_state), at, &go_to.reform(Some)) }
-            </div>
+            { top_bar(&super::report::heading(report.config), numbers(states, at, &go_to.reform(Some))) }
             <div>{ question }</div>
         </div>
     }
@@ -59,36 +61,36 @@ fn buttons(report: &Report, at: usize, go_to: &Callback<Option<usize>>) -> Vec<H
     let next_mistake = (at + 1..report.grades.len()).find(|later| !report.grades[*later].is_right);
     match next_mistake {
         Some(next) => vec![button("plain", "Back to the result", None), button("primary", "Next mistake", Some(next))],
-        None => retry_link(report).into_iter().chain([button("primary", "Back to the result", None)]).collect(),
+        None => vec![button("primary", "Back to the result", None)],
     }
 }
 
-fn marked_question(report: &Report, at: usize, name: String, actions: Html) -> Html {
+fn marked_question(report: &Report, at: usize, name: String, footer: Footer) -> Html {
     let item = &report.questions.items[at];
     let response = report.answers[at].response.as_ref();
     match &item.task {
         ExamTask::Card(question) => html! {
             <CardFrame key={item.id()} card={question.card} numeric={question.numeric().cloned()}
-                phase={CardPhase::Answered} {name} {actions}>
-                { marked_answer(question, response) }
+                phase={CardPhase::Answered} {name} back={feedback(question, response)} {footer}>
+                { answer_rows(question, response) }
             </CardFrame>
         },
         ExamTask::Part(part) => html! {
             <PartFrame key={item.id()} part={part.clone()} response={response.cloned()} on_change={None}
-                {name} {actions}>
-                { marked_part(part, response) }
+                {name} back={part_feedback(part, response)} {footer}>
+                { part_rows(part.part(), response) }
             </PartFrame>
         },
     }
 }
 
-fn number_state((item, grade): (&Item, &Grade)) -> NumberState {
-    let label = item.label.clone();
-    if grade.is_right {
-        NumberState { label, class: classes!("right"), sign: "✓", words: "correct".to_owned() }
-    } else {
-        NumberState { label, class: classes!("wrong"), sign: "✗", words: "missed".to_owned() }
-    }
+fn number_state(report: &Report, sitting: &Sitting, position: usize) -> NumberState {
+    let (class, sign, words) = match report.grades.get(position) {
+        Some(grade) if grade.is_right => ("right", "✓", "correct"),
+        Some(_) => ("wrong", "✗", "missed"),
+        None => ("filled", "", "marked by you"),
+    };
+    NumberState { label: sitting.label(position), class: classes!(class), sign, words: words.to_owned() }
 }
 
 /// Renders a link that asks the missed cards again. A list of cards cannot name those of an own deck.

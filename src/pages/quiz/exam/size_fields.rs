@@ -1,4 +1,4 @@
-//! The fields that set up an exam, on the Quiz page and in a lecturer's course.
+//! The fields that set up homework in a lecturer's course.
 
 use faultline_platform::query_values::choice_name;
 use faultline_study::exam::{ExamConfig, KINDS};

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use faultline_platform::browser;
 use faultline_study::exam::{
-    Attempt, AttemptId, AttemptTab, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version, exam_id,
+    Attempt, AttemptId, AttemptTab, Attempts, ExamConfig, Mismatch, Paper, QuestionSet, Report, Sitting, Version,
+    exam_id,
 };
 use faultline_study::progress::backup_reminder::WorkStorage;
 use faultline_study::progress::storage::LocalStorage;
@@ -71,6 +72,10 @@ impl AttemptHandle {
         attempts
     }
 
+    pub fn all_attempts(&self) -> &Attempts {
+        self.store.state.tab.attempts()
+    }
+
     /// Returns the attempt at another exam that was worked on last.
     pub fn latest_other_exam(&self) -> Option<&Attempt> {
         self.store.state.tab.attempts().latest_first().into_iter().find(|attempt| attempt.exam_id != self.exam_id)
@@ -102,12 +107,17 @@ impl AttemptHandle {
     }
 
     pub fn set_name(&self, name: String) {
+        self.annotate(|attempt| attempt.set_name(&name));
+    }
+
+    /// Applies a change that is allowed after handing in: the student's name, or their own marks.
+    pub fn annotate(&self, change: impl FnOnce(&mut Attempt)) {
         let Some(id) = self.shown_id() else { return };
         let now = browser::local_time().at;
         self.store.update(|state| {
             state.tab.update(&LocalStorage, &id, |attempt| {
                 attempt.touch(now);
-                attempt.set_name(&name);
+                change(attempt);
             });
         });
     }

@@ -6,7 +6,7 @@
 //!
 //! Every lab loads the `recorder`, so that only appends lines to a journal. Pages that show progress parse the journal
 //! and merge it into the main document (`sync`, `store`). `log` has the format and the merge, and `summary` derives
-//! each lab's progress and the place that "Continue" opens.
+//! the progress in each lab and topic.
 
 mod log;
 mod recorder;
@@ -15,7 +15,7 @@ mod summary;
 mod sync;
 
 pub use log::{Activity, Kind, is_in_backup};
-pub use recorder::{record, record_result};
+pub use recorder::{has_finished_story, record, record_result};
 pub(super) use store::{delete_all, import, to_backup};
 pub use store::{storage_status, use_activity};
-pub use summary::{LabProgress, ResumePoint};
+pub use summary::LabProgress;

@@ -50,6 +50,18 @@ pub fn record_result(topic: &str, id: &str, is_right: bool, at: u64) {
     record_at(if is_right { Kind::Right } else { Kind::Wrong }, topic, id, at);
 }
 
+/// Returns whether a lab's story has been finished. It searches the saved lines, so that a lab needs no parser for it.
+pub fn has_finished_story(lab: &str) -> bool {
+    if !browser::IS_BROWSER {
+        return false;
+    }
+
+    let start = format!("{},{lab},", Kind::Story.name());
+    let has_line = |text: &str| text.lines().any(|line| line.starts_with(&start));
+    let is_stored = |key: &str| LocalStorage.read(key).ok().flatten().is_some_and(|text| has_line(&text));
+    is_stored(ACTIVITY.key) || is_stored(ACTIVITY.fallback_key)
+}
+
 fn record_at(kind: Kind, subject: &str, item: &str, at: u64) {
     if !browser::has_root_attribute("data-embed") && !browser::has_root_attribute("data-presented") {
         let line = format_line(kind, subject, item, at);

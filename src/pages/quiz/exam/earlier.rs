@@ -1,26 +1,32 @@
-//! The exams and homework that a student has begun or handed in, as the Quiz page lists them.
+//! The exams and homework that a student has begun or handed in.
 
 use faultline_platform::browser;
-use faultline_study::exam::{Attempt, AttemptTab, Attempts};
-use faultline_study::progress::storage::LocalStorage;
+use faultline_platform::navigation::Link;
+use faultline_platform::route::Route;
+use faultline_study::exam::{Attempt, Attempts};
 use faultline_study::scheduler::LocalTime;
+use faultline_ui::widgets::placeholder;
+use yew::prelude::*;
 
-/// An entry of the menu of exams.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SavedExam {
+struct SavedExam {
     /// No other entry has the same.
-    pub name: String,
-    pub query: String,
-    pub is_handed_in: bool,
+    name: String,
+    query: String,
 }
 
-pub fn stored_attempts() -> Attempts {
-    if browser::IS_BROWSER { AttemptTab::load(&LocalStorage).attempts().clone() } else { Attempts::default() }
-}
+/// Renders a link to each exam, starting with the one that was worked on last.
+pub fn earlier_exams(attempts: &Attempts) -> Html {
+    if attempts.iter().next().is_none() {
+        return placeholder();
+    }
 
-/// Lists each exam once, starting with the one that was worked on last.
-pub fn saved_exams() -> Vec<SavedExam> {
-    if browser::IS_BROWSER { list(&stored_attempts(), browser::local_time()) } else { Vec::new() }
+    let link = |SavedExam { name, query }| html! { <li><Link to={Route::Exam} {query}>{ name }</Link></li> };
+    html! {
+        <details>
+            <summary>{ "Your exams and homework" }</summary>
+            <ul>{ for list(attempts, browser::local_time()).into_iter().map(link) }</ul>
+        </details>
+    }
 }
 
 fn list(attempts: &Attempts, now: LocalTime) -> Vec<SavedExam> {
@@ -34,7 +40,7 @@ fn list(attempts: &Attempts, now: LocalTime) -> Vec<SavedExam> {
 
         let is_handed_in = attempt.is_over(now.at);
         let name = names(attempt, is_handed_in, now).find(|name| exams.iter().all(|exam| exam.name != *name));
-        exams.push(SavedExam { name: name.unwrap_or_default(), query: attempt.paper.query.clone(), is_handed_in });
+        exams.push(SavedExam { name: name.unwrap_or_default(), query: attempt.paper.query.clone() });
     }
     exams
 }

@@ -354,7 +354,7 @@ function show(judged) {
 }
 
 function progress({ nKnown, nCounted }) {
-  if (step.kind !== "task") return `${nKnown} of ${nCounted} known`;
+  if (step.kind !== "task") return `${nKnown} of ${nCounted} ${marked.size ? "known" : "answered"}`;
   if (nCounted > 1) return `${nKnown} of ${nCounted} solved`;
   return nKnown ? "solved" : "not solved yet";
 }

@@ -130,19 +130,17 @@ export function joined(newer, older) {
 }
 
 /**
- * What a teacher asks for: `complete=60&pass=80&score=marked`, parts in any order, each with a default.
+ * What a teacher asks for: `complete=60&pass=80`, parts in any order, each with a default.
  * `complete`: the share of cards, in per cent, that is answered when the topic is; `pass`: the share known from which
- * it is passed, null for never; `score=marked`: only cards that the page marks count, none that students mark
- * themselves.
+ * it is passed, null for never.
  */
 export function rules(text) {
-  const found = { complete: 100, pass: null, isMarkedOnly: false };
+  const found = { complete: 100, pass: null };
   for (const part of String(text ?? "").split(/[\s&;,]+/)) {
     const [name, value] = part.split("=", 2);
     const share = /^\d{1,3}$/.test(value) && Number(value) <= 100 ? Number(value) : null;
     if (name === "complete" && share !== null) found.complete = share;
     else if (name === "pass" && share !== null) found.pass = share;
-    else if (name === "score") found.isMarkedOnly = value === "marked";
   }
   return found;
 }
@@ -151,11 +149,12 @@ export function rules(text) {
  * How far the student is. `cards` are pairs of an id and whether the page marks the card. Once a topic is done or
  * passed it stays so: who goes on practising cannot lose it.
  */
-export function judged(state, cards, { complete, pass, isMarkedOnly }) {
+export function judged(state, cards, { complete, pass }) {
   const marked = cards.filter(([, isMarked]) => isMarked);
-  const counted = isMarkedOnly && marked.length ? marked : cards;
+  const counted = marked.length ? marked : cards;
   const nAnswered = cards.filter(([id]) => state.answers.has(id)).length;
-  const nKnown = counted.filter(([id]) => state.answers.get(id) === true).length;
+  // A student's own marks never count. If there are no others, the score is the share of cards answered.
+  const nKnown = marked.length ? marked.filter(([id]) => state.answers.get(id) === true).length : nAnswered;
   const share = counted.length ? nKnown / counted.length : 0;
 
   const nAnswersNeeded = Math.max(1, nNeeded(cards.length, complete));

@@ -67,6 +67,11 @@ function hasChallenges({ units }) {
   return units[0].steps[0].kind === "task";
 }
 
+/** @param {[id: string, isMarked: boolean]} card */
+function isSelfMarked([, isMarked]) {
+  return !isMarked;
+}
+
 /** @param {Progress} progress */
 function requirement(progress) {
   const { nCards, nCounted, nAnswersNeeded, nKnownNeeded, pass } = progress.judged;
@@ -78,7 +83,8 @@ function requirement(progress) {
   }
 
   const answering = `${lead}: answer ${portion(nAnswersNeeded, nCards, "question")}`;
-  if (nKnownNeeded === 0) return `${answering}.`;
+  const isAllSelfMarked = progress.judged.counted.every(isSelfMarked);
+  if (nKnownNeeded === 0 || isAllSelfMarked) return `${answering}.`;
   if (nCards === 1) return `${answering} correctly.`;
 
   const among = nCounted < nCards ? ` of the ${nCounted} automatically marked ones` : "";
@@ -99,7 +105,9 @@ function portion(n, total, noun) {
 
 /** @param {Progress} progress */
 function showMissing(progress) {
-  const counted = new Set(progress.judged.counted.map((/** @type {[string]} */ [id]) => id));
+  /** @type {[id: string, isMarked: boolean][]} */
+  const cards = progress.judged.counted;
+  const counted = new Set(cards.filter((card) => !isSelfMarked(card)).map(([id]) => id));
   const sections = progress.units.flatMap((unit) => unitSection(unit, counted, progress));
 
   byId("shortfall").textContent = shortfall(progress);
@@ -122,7 +130,7 @@ function shortfall(progress) {
 
   const sentences = [];
   if (nToAnswer > 0) sentences.push(`Answer ${more(nToAnswer, "question")}.`);
-  if (nToGetRight > 0) sentences.push(`You need ${more(nToGetRight, "right answer")}.`);
+  if (nToGetRight > 0 && !progress.judged.counted.every(isSelfMarked)) sentences.push(`You need ${more(nToGetRight, "right answer")}.`);
   sentences.push("You can try a question again, and your latest answer counts.");
   return sentences.join(" ");
 }

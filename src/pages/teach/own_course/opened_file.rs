@@ -34,7 +34,7 @@ impl OpenedFile {
             .filter_map(|line| line.trim_start_matches(['[', ' ', '\t']).split(['.', ']', ' ', '=']).next());
         match keys.find(|key| ["stories", "cards", "items"].contains(key)) {
             Some("stories") => story_file::parse_all(text).map(OpenedFile::Stories),
-            Some("cards") => Err("This file is a deck. Open it on the page Your own decks.".to_owned()),
+            Some("cards") => Err("This file is a deck. Open it on the page Your notes.".to_owned()),
             _ => {
                 let course = Course::parse(text)?;
                 let file = CourseFile { contents: Contents::from_file(&course)?, course };

@@ -134,10 +134,7 @@ fn choosing(course: &CourseHandle, contents: &Contents, topics: Vec<&'static Top
 fn what_counts(contents: &Contents, n_chosen: usize, n_left: usize, has_all_cards: bool) -> String {
     let n_gone = n_chosen - n_left;
     if n_chosen == 0 || has_all_cards {
-        format!(
-            "All {} cards count towards the score, including any that students mark themselves.",
-            contents.n_cards()
-        )
+        format!("All {} cards are asked. Those that students mark themselves earn no marks.", contents.n_cards())
     } else if n_left == 0 {
         ALL_GONE.to_owned()
     } else if n_gone > 0 {

@@ -16,8 +16,6 @@ use faultline_platform::query::{self, QueryParams, QueryWarning, truncate};
 use faultline_platform::query_values::{Choices, choice_name, take_choice};
 use faultline_study::exam::{Askable, take_topics, topics_param};
 
-use crate::pages::quiz::topic_picker::toggled;
-
 /// Filter on the kind of card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum KindFilter {
@@ -117,7 +115,8 @@ impl Selection {
         for ids in [&mut self.cards, &mut self.excluded] {
             ids.retain(|id| !content::topic_has_card(topic, id));
         }
-        self.topics = toggled(all_topics, &self.topics, &(vec![topic], is_on));
+        let is_chosen = |other: &&'static Topic| if *other == topic { is_on } else { self.topics.contains(other) };
+        self.topics = all_topics.iter().copied().filter(is_chosen).collect();
     }
 
     /// Selects or deselects individual cards.

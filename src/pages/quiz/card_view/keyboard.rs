@@ -1,15 +1,17 @@
 //! A card's keyboard shortcuts. A letter or digit presses the control with that `aria-keyshortcuts`, and Enter or Space
-//! presses the primary button. On a calculation, a digit starts the answer.
+//! presses the primary button. On a calculation, a digit starts the answer. While an answer is being written, it takes
+//! Ctrl + Enter.
 //!
 //! Enter and Space also apply while the focus is on no control at all. Letters and digits need the focus in the card,
 //! because speech input and screen readers use them too (WCAG 2.1.4).
 
 use faultline_platform::browser;
-use faultline_platform::content::{Card, CardKind};
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
+
+const PRIMARY: &str = ".card-actions .primary";
 
 /// Listens for the shortcuts. The page does this and not each card, so that no key is lost between two cards.
 #[hook]
@@ -31,27 +33,18 @@ fn listen() -> Option<EventListener> {
     }))
 }
 
-/// Lists the keys that work on a card.
-pub fn key_hint(card: &Card) -> &'static str {
-    match card.kind {
-        CardKind::Choice | CardKind::Predict(_) => "Keys in the card: letters choose, and Enter continues.",
-        CardKind::Recall => {
-            "Keys in the card: Enter reveals the answer, letters tick its points, and 1 to 4 or Enter rate."
-        }
-        CardKind::Numeric(_) => "Keys in the card: type the number, and Enter continues.",
-        CardKind::Order(_) => "Keys in the card: Alt and an arrow move the step that has the focus.",
-    }
-}
-
 /// Returns the control that a key presses, if it is a shortcut.
 fn control_for(event: &KeyboardEvent) -> Option<HtmlElement> {
-    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-    if has_modifier || event.repeat() || event.default_prevented() {
+    if event.alt_key() || event.repeat() || event.default_prevented() {
         return None;
     }
 
     let target: Element = event.target()?.dyn_into().ok()?;
     let key = event.key();
+    if event.ctrl_key() || event.meta_key() {
+        let continues = key == "Enter" && matches(&target, ".card-view :not(a)");
+        return visible_control(PRIMARY).filter(|_| continues);
+    }
     if !is_meant_for_card(&key, &target) {
         return None;
     }
@@ -61,14 +54,17 @@ fn control_for(event: &KeyboardEvent) -> Option<HtmlElement> {
         browser::focus("#number-answer");
     }
 
-    let selector = control_selector(&key, &target)?;
-    let control: HtmlElement = browser::document()?.query_selector(&selector).ok()??.dyn_into().ok()?;
+    visible_control(&control_selector(&key, &target)?)
+}
+
+fn visible_control(selector: &str) -> Option<HtmlElement> {
+    let control: HtmlElement = browser::document()?.query_selector(selector).ok()??.dyn_into().ok()?;
     // An embed can hide the buttons.
     (control.offset_width() > 0).then_some(control)
 }
 
 fn is_meant_for_card(key: &str, target: &Element) -> bool {
-    let is_typing = matches(target, "textarea") || matches(target, "[type=text]") && key != "Enter";
+    let is_typing = matches(target, "textarea, select") || matches(target, "[type=text]") && key != "Enter";
     let is_in_card = matches(target, ".card-view, .card-view *");
     let continues = matches!(key, "Enter" | " ") && matches(target, "body, main, h1");
     (is_in_card || continues) && !is_typing
@@ -77,8 +73,8 @@ fn is_meant_for_card(key: &str, target: &Element) -> bool {
 /// Returns the selector of a key's control. Enter and Space are left to a `target` that uses them itself.
 fn control_selector(key: &str, target: &Element) -> Option<String> {
     match key.as_bytes() {
-        b"Enter" if !matches(target, "a, button, summary") => Some(".card-view .primary".to_owned()),
-        b" " if !matches(target, "a, button, summary, input") => Some(".card-view .primary".to_owned()),
+        b"Enter" if !matches(target, "a, button, summary") => Some(PRIMARY.to_owned()),
+        b" " if !matches(target, "a, button, summary, input") => Some(PRIMARY.to_owned()),
         [key] if key.is_ascii_alphanumeric() => {
             Some(format!(".card-view [aria-keyshortcuts='{}']", char::from(key.to_ascii_uppercase())))
         }

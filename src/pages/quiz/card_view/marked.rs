@@ -11,50 +11,40 @@ use yew::prelude::*;
 use super::ordering::ordering_result;
 use super::{displayed, explanation, letter};
 
-/// Renders the marked response, the explanation, and the correction of a wrong choice.
-pub fn marked_answer(question: &Question, response: Option<&Response>) -> Html {
+/// Renders the verdict with the explanation, and the correction of a wrong choice.
+pub fn feedback(question: &Question, response: Option<&Response>) -> Html {
     let grade = question.grade(response);
     let working = match question.numeric() {
         // Many explanations begin with the working, which need not be shown twice.
         Some(numeric) if !plain(&question.card.why).contains("{working}") => Some(numeric.working()),
         _ => None,
     };
+    let verdict = match (grade.is_right, &grade.given) {
+        (true, _) => html! { <b class="right" data-unspoken="">{ "Right. " }</b> },
+        (false, Some(_)) => html! { <b class="wrong" data-unspoken="">{ "Not quite. " }</b> },
+        (false, None) => html! { <b data-unspoken="">{ "You gave no answer. " }</b> },
+    };
 
     html! {
-        <div key="marked">
-            { answer_rows(question, response) }
-            <div class="feedback">
-                <p class="why working" hidden={working.is_none()}>{ working }</p>
-                { why(question.card, question.numeric()) }
-                { grade.distractor.map_or_else(placeholder, correction) }
-            </div>
+        <div class="feedback">
+            <p class="why" data-announce="">{ verdict }<bdi>{ rich_text(&explanation(question.card, question.numeric())) }</bdi></p>
+            <p class="why working" hidden={working.is_none()}>{ working }</p>
+            { grade.distractor.map_or_else(placeholder, correction) }
         </div>
-    }
-}
-
-/// Renders a card's explanation.
-pub fn why(card: &Card, numeric: Option<&NumericQuestion>) -> Html {
-    let why = explanation(card, numeric);
-    html! {
-        <p class="why" data-announce="" hidden={why.is_empty()}>
-            <b hidden={card.why.is_empty()}>{ "Why: " }</b>
-            <bdi>{ rich_text(&why) }</bdi>
-        </p>
     }
 }
 
 /// Renders what the student said beside the correct answer.
 pub fn answer_rows(question: &Question, response: Option<&Response>) -> Html {
     let response = response.filter(|response| question.accepts(response));
-    let rows = match &question.kind {
+    match &question.kind {
         QuestionKind::Choice(order) => choice_rows(question, order, response.and_then(Response::choice)),
         QuestionKind::Order(order) => {
             let steps: Vec<_> = (0..order.len()).map(|step| question.step(step)).collect();
             ordering_result(&steps, response.and_then(Response::order).unwrap_or_default())
         }
         QuestionKind::Number(numeric) => number_rows(question.card, numeric, response.and_then(Response::text)),
-    };
-    html! { <><p class="no-answer" hidden={response.is_some()}>{ "✗ You gave no answer." }</p>{ rows }</> }
+    }
 }
 
 fn choice_rows(question: &Question, order: &[usize], chosen: Option<usize>) -> Html {
@@ -77,7 +67,7 @@ fn choice_row(question: &Question, index: usize, choice: usize, chosen: Option<u
         <li key={index}>
             <button type="button" class={classes!("choice", class)} data-key={letter(index)} disabled=true>
                 <span dir="auto">{ definition(&displayed(question.choice_text(choice), None)) }</span>
-                <span class="mark">{ mark }</span>
+                <span class="hidden-name">{ mark }</span>
             </button>
         </li>
     }
@@ -114,21 +104,16 @@ fn given_number_row(numeric: &NumericQuestion, typed: &str) -> Html {
     }
 }
 
-/// Renders why a choice is wrong. The false belief is labelled and never bold, and its correction starts a new line.
+/// Renders why a choice is wrong. The false belief is labelled, and in quotation marks.
 fn correction(wrong: &Distractor) -> Html {
     let Some(note) = feedback_for(wrong) else { return placeholder() };
+    let label = if note.misconception.is_empty() { "Why not your answer? " } else { "A common mistake: " };
     html! {
-        <details class="misconception" open=true>
-            <summary>{ "Why your answer is wrong" }</summary>
-            <p class="belief" hidden={note.misconception.is_empty()}>
-                <b>{ "Common mistake: " }</b>
-                { note.quoted() }
-            </p>
-            <p hidden={note.because.is_empty()}>
-                <b hidden={note.misconception.is_empty()}>{ "In fact: " }</b>
-                { rich_text(&displayed(note.because, None)) }
-            </p>
+        <div class="misconception">
+            <b>{ label }</b>{ note.quoted() }
+            <b hidden={note.misconception.is_empty() || note.because.is_empty()}>{ "In fact: " }</b>
+            { rich_text(&displayed(note.because, None)) }{ " " }
             { run_link(wrong.refuted.as_ref(), "See a counterexample in the lab") }
-        </details>
+        </div>
     }
 }

@@ -1,7 +1,7 @@
-//! The card player: a question, its answer controls and its feedback, beside a picture if it has one.
+//! The card player: a question with its answers on the front, and its picture and explanation on the back.
 //!
 //! [`CardFrame`] lays a card out. [`PracticeCard`] marks an answer at once, and the exam fills the
-//! same frame with [`answer_controls`] and, once it is handed in, with [`marked_answer`].
+//! same frame with [`answer_controls`] and, once it is handed in, with [`answer_rows`] and [`feedback`].
 
 mod answer_event;
 mod controls;
@@ -12,8 +12,9 @@ mod numeric;
 mod ordering;
 mod player;
 mod practice;
-mod recall;
+pub mod recall;
 mod stage;
+mod table;
 mod text;
 mod timeline;
 
@@ -21,14 +22,17 @@ use faultline_platform::content::{self, Card, CardKind, Inline, TextBundle, feed
 use faultline_platform::loader::use_text_bundles;
 use faultline_study::practice::NumericQuestion;
 use faultline_ui::rich_text::{definition, definitions, rich_text};
+use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 pub use self::controls::{AnswerControls, answer_controls, choice_button};
 pub use self::draft::{is_session_kept, kept_draft};
-pub use self::keyboard::{key_hint, use_card_keys};
-pub use self::marked::{answer_rows, marked_answer};
+pub use self::keyboard::use_card_keys;
+pub use self::marked::{answer_rows, feedback};
 pub use self::numeric::NumberField;
-pub use self::practice::PracticeCard;
+pub use self::player::use_stage_size;
+pub use self::practice::{Onward, PracticeCard};
+pub use self::table::{CardTable, Footer, onward_button, plain_button, single_click, top_bar};
 
 /// How much a card shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,8 +53,13 @@ pub struct CardFrameProps {
     pub phase: CardPhase,
     /// The accessible name, such as "Card 3 of 10".
     pub name: AttrValue,
-    /// The buttons. Enter presses the primary one.
-    pub actions: Html,
+    /// What follows the topic above the question. The default is the kind of card.
+    #[prop_or_default]
+    pub note: Option<AttrValue>,
+    /// The explanation of an answered card, or the model answer of an Explain card.
+    #[prop_or_default]
+    pub back: Html,
+    pub footer: Footer,
     /// The answer controls, or the marked answer.
     pub children: Html,
 }
@@ -62,35 +71,43 @@ pub fn CardFrame(props: &CardFrameProps) -> Html {
     let evidence = card.evidence.as_ref().map(|run| numeric.map_or_else(|| run.clone(), |it| it.evidence(run)));
     let prompt = displayed(&card.prompt, numeric);
     let stage = stage::CardStage { card, evidence, prompt: &prompt, phase };
-    let picture = stage.picture();
 
-    let layout = layout_class(card, picture.is_some());
-    let class = classes!("card", "card-view", layout, (phase == CardPhase::Answered).then_some("answered"));
-    let topic = content::topic_of_card(&card.id).map_or("", |topic| topic.title);
+    let topic = content::topic_of_card(&card.id).map_or("", |topic| topic.short);
+    let note = props.note.as_deref().unwrap_or(kind_name(&card.kind));
     let render_prompt = if phase == CardPhase::Exam { definition } else { rich_text };
     let why = explanation(card, numeric);
     let texts = texts_of(card).map(|text| -> &[Inline] { text }).chain([why.as_slice()]);
-
-    html! {
-        <article {class} aria-label={&props.name} tabindex="-1">
-            <div class="card-text">
-                <p class="card-place">{ format!("{} · {topic}", kind_name(&card.kind)) }</p>
-                <h2 class="prompt" tabindex="-1" dir="auto">{ prompt_view(&prompt, render_prompt) }</h2>
-                <div class="card-answer"><div>{ props.children.clone() }</div>{ stage.links() }</div>
-            </div>
-            <div class="card-actions">{ props.actions.clone() }</div>
-            <div class="card-stage" hidden={picture.is_none()}>{ for picture }</div>
+    let front = html! {
+        <>
+            <p class="eyebrow">{ dynamic_text(format!("{topic} · {note}")) }</p>
+            <h2 class="prompt" tabindex="-1" dir="auto">{ prompt_view(&prompt, render_prompt) }</h2>
+            <div class="card-answer">{ props.children.clone() }</div>
             { definitions(texts) }
-        </article>
-    }
-}
+        </>
+    };
 
-fn layout_class(card: &Card, has_picture: bool) -> Option<&'static str> {
-    if !has_picture {
-        return Some("single");
-    }
-    let comes_with_answer = !card.picture.is_shown_first() && card.picture.timeline.is_empty();
-    comes_with_answer.then_some("late-picture")
+    let is_answered = phase == CardPhase::Answered;
+    let is_explain = card.kind == CardKind::Recall;
+    let picture = if is_explain { None } else { stage.picture() };
+    let has_picture = picture.is_some();
+    let is_face_down = !has_picture && !is_answered && !is_explain;
+    let back = html! {
+        <>
+            <div class="card-stage" hidden={!has_picture && !is_face_down}>
+                { for picture.or_else(|| is_face_down.then(|| stage.face_down())) }
+            </div>
+            <div class="card-told" hidden={!is_answered && !is_explain}>
+                <>{ props.back.clone() }</>
+                <p class="card-links">{ stage.lesson_link().filter(|_| is_answered) }</p>
+            </div>
+        </>
+    };
+
+    let link = if is_answered { stage.lab_link() } else { stage.lesson_link() };
+    let tools = html! { <><span class="card-links">{ link }</span><>{ props.footer.tools.clone() }</></> };
+    let class =
+        classes!(is_answered.then_some("answered"), is_explain.then_some("explain"), has_picture.then_some("drawn"));
+    CardTable { name: props.name.clone(), class, front, back, footer: Footer { tools, ..props.footer.clone() } }.view()
 }
 
 /// Loads the glossary if a card has a term. It is not needed until the card is answered, so no topic's bundle has it.
@@ -103,6 +120,11 @@ pub fn use_glossary(is_needed: bool) {
 pub fn prompt_view(prompt: &[Inline], render: fn(&[Inline]) -> Html) -> Html {
     let (setup, question) = text::setup_and_question(prompt);
     html! { <><span class="setup">{ render(&setup) }</span><b>{ render(&question) }</b></> }
+}
+
+/// Returns the last sentence of a prompt.
+pub fn question_sentence(prompt: &[Inline]) -> Vec<Inline> {
+    text::setup_and_question(prompt).1
 }
 
 /// Returns one of a card's texts with its numbers filled in and its formulas kept on one line.
@@ -118,7 +140,7 @@ fn explanation(card: &Card, numeric: Option<&NumericQuestion>) -> Vec<Inline> {
 fn kind_name(kind: &CardKind) -> &'static str {
     match kind {
         CardKind::Recall => "Explain",
-        CardKind::Choice => "Multiple choice",
+        CardKind::Choice => "Choose one",
         CardKind::Numeric(_) => "Calculate",
         CardKind::Order(_) => "Put in order",
         CardKind::Predict(_) => "Predict",

@@ -40,13 +40,21 @@ pub fn render(props: &RunProps) -> Html {
     }
 }
 
+/// Returns the size class of a card's back, which has a little over half of the window's width, or all of a phone's.
+#[hook]
+pub fn use_stage_size() -> Viewport {
+    let window = use_viewport();
+    Viewport { is_narrow: window.is_medium, is_medium: true }
+}
+
 /// A run whose lab supplies its frames and captions.
 #[component]
 fn LabClip(props: &RunProps) -> Html {
     let lazy = labs::clip(&props.run.lab).expect("`render` has checked the lab");
     let load = use_lazy_fn(lazy, Fetch::Now);
-    let clip = use_memo((props.run.scenario.clone(), load.is_ok()), |(scenario, _)| {
-        let request = StaticViewProps { query: query::encode_query(scenario), viewport: Viewport::default() };
+    let viewport = use_stage_size();
+    let clip = use_memo((props.run.scenario.clone(), viewport, load.is_ok()), |(scenario, viewport, _)| {
+        let request = StaticViewProps { query: query::encode_query(scenario), viewport: *viewport };
         load.as_ref().ok().map(|load| load(&request))
     });
     with_player(props, (*clip).clone().ok_or_else(|| load.err().unwrap_or_default()))
@@ -57,7 +65,7 @@ fn LabClip(props: &RunProps) -> Html {
 fn StaticRun(props: &RunProps) -> Html {
     let lazy = labs::static_view(&props.run.lab).expect("the stage has checked the lab");
     let draw = use_lazy_fn(lazy, Fetch::Now);
-    let viewport = use_viewport();
+    let viewport = use_stage_size();
     with_player(props, draw.map(|draw| static_clip(props, draw, viewport)))
 }
 

@@ -5,7 +5,7 @@
 //!
 //! [`Picture`]: faultline_platform::content::Picture
 
-use faultline_platform::content::{self, Card, Evidence, Inline, plain};
+use faultline_platform::content::{self, Card, CardKind, Evidence, Inline, plain};
 use faultline_platform::navigation::{Link, use_site};
 use faultline_platform::query;
 use faultline_platform::route::{Route, section_query};
@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::player::{self, RunProps};
 use super::{CardPhase, timeline};
+use crate::pages::common::sketches;
 use crate::pages::labs::card_origin;
 
 lazy_view! { static PLAYER: RunProps = studying_player::studying_player(player::render); }
@@ -41,14 +42,18 @@ impl CardStage<'_> {
         }
     }
 
-    /// Renders the links to the lesson and to the lab. An exam has none.
-    pub fn links(&self) -> Html {
-        let lesson = self.lesson_link().unwrap_or_else(placeholder);
-        let lab = self.lab_link().unwrap_or_else(placeholder);
-        html! { <div class="card-links">{ lesson }{ lab }</div> }
+    /// Renders the back of a card that has no picture yet.
+    pub fn face_down(&self) -> Html {
+        let text = match (self.phase, &self.card.kind) {
+            (CardPhase::Exam, _) => "You see the answer after you hand in.",
+            (_, CardKind::Choice | CardKind::Predict(_)) => "Choose an answer to see why.",
+            _ => "Check your answer to see why.",
+        };
+        html! { <div class="face-down">{ sketches::person(0) }<p>{ text }</p></div> }
     }
 
-    fn lesson_link(&self) -> Option<Html> {
+    /// Renders the link to the section that teaches the card. An exam has none.
+    pub fn lesson_link(&self) -> Option<Html> {
         let text = match self.phase {
             CardPhase::Exam => return None,
             CardPhase::Open => "Stuck? Read the lesson",
@@ -60,10 +65,7 @@ impl CardStage<'_> {
         Some(html! { <Link key={text} to={Route::Topic(topic)} {query}>{ text }</Link> })
     }
 
-    fn lab_link(&self) -> Option<Html> {
-        if self.phase != CardPhase::Answered {
-            return None;
-        }
+    pub fn lab_link(&self) -> Option<Html> {
         let run = self.evidence.clone()?;
         let picture = &self.card.picture;
         let question = plain(self.prompt);
@@ -99,7 +101,7 @@ fn LabLink(LabLinkProps { run, pause_ms, question, is_drawn }: &LabLinkProps) ->
     let Some(lab) = content::lab(&run.lab) else { return placeholder() };
     let at = pause_ms.filter(|ms| *ms > 0).map(|ms| format!("&at={ms}ms")).unwrap_or_default();
     let (name, pointer) = if *is_drawn {
-        ("Open this run in the lab", "")
+        ("See it run in the lab", "")
     } else {
         ("Look it up in the lab", " (The picture may not show this: see the tabs Theory and This run.)")
     };

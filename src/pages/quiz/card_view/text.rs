@@ -1,11 +1,8 @@
-//! Splits a card's texts into sentences, keeps its formulas on one line, and links its glossary term. Pure.
+//! Finds the question in a card's prompt, keeps its formulas on one line, and links its glossary term. Pure.
 
-use faultline_platform::content::{Inline, Target, Term, plain};
+use faultline_platform::content::{Inline, Target, Term};
+use faultline_study::points::sentences;
 
-/// A shorter sentence, such as "Yes.", is not a point of its own.
-const POINT_CHARS_MIN: usize = 20;
-/// An answer with more sentences is shown as running text.
-const POINTS_MAX: usize = 6;
 /// About as much of a formula as fits a line on a phone.
 const FORMULA_CHARS_MAX: usize = 16;
 
@@ -16,58 +13,6 @@ pub fn setup_and_question(prompt: &[Inline]) -> (Vec<Inline>, Vec<Inline>) {
     let mut sentences = sentences(prompt);
     let question = sentences.pop().unwrap_or_default();
     (sentences.concat(), question)
-}
-
-/// Splits a recall card's answer into points to tick. Returns nothing if it makes only one point.
-pub fn points(answer: &[Inline]) -> Vec<Vec<Inline>> {
-    let mut points: Vec<Vec<Inline>> = Vec::new();
-    for sentence in sentences(answer) {
-        match points.last_mut() {
-            Some(last) if plain(last).len() < POINT_CHARS_MIN => last.extend(sentence),
-            _ => points.push(sentence),
-        }
-    }
-    if (2..=POINTS_MAX).contains(&points.len()) { points } else { Vec::new() }
-}
-
-/// Splits text after each sentence, except inside formatting and links. Joining the parts restores the text.
-fn sentences(text: &[Inline]) -> Vec<Vec<Inline>> {
-    let mut sentences = Vec::new();
-    let mut current = Vec::new();
-    for part in text {
-        let Inline::Text(text) = part else {
-            current.push(part.clone());
-            continue;
-        };
-
-        let mut start = 0;
-        for (space, _) in text.match_indices(' ') {
-            let (before, after) = text.split_at(space + 1);
-            if is_sentence_break(before, after) {
-                current.push(Inline::Text(before[start..].to_owned()));
-                sentences.push(std::mem::take(&mut current));
-                start = before.len();
-            }
-        }
-        if start < text.len() {
-            current.push(Inline::Text(text[start..].to_owned()));
-        }
-    }
-
-    if !current.is_empty() {
-        sentences.push(current);
-    }
-    sentences
-}
-
-fn is_sentence_break(before: &str, after: &str) -> bool {
-    let words = before.trim_end_matches([' ', '”', ')']);
-    let is_abbreviation = ["e.g.", "i.e.", " vs."].iter().any(|short| words.ends_with(short));
-    words.ends_with(['.', '?', '!']) && !is_abbreviation && !after.starts_with(is_continuation)
-}
-
-fn is_continuation(first: char) -> bool {
-    first.is_ascii_lowercase() || first == ' '
 }
 
 /// Replaces the spaces around operators with non-breaking ones, so that `R = W = 2` is not split across lines. A
@@ -137,7 +82,7 @@ fn find_word(text: &str, name: &str) -> Option<(usize, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_platform::content::{self, TextBundle};
+    use faultline_platform::content::{self, TextBundle, plain};
 
     use super::*;
 
@@ -167,16 +112,6 @@ mod tests {
             let parts = setup_and_question(&text(prompt));
             assert_eq!((plain(&parts.0).as_str(), plain(&parts.1).as_str()), (setup, question));
         }
-    }
-
-    #[test]
-    fn a_short_sentence_joins_the_next_point() {
-        let points = |answer| points(&text(answer)).iter().map(|point| plain(point)).collect::<Vec<_>>();
-        assert_eq!(
-            points("Yes. Users cannot reach it. That is downtime."),
-            ["Yes. Users cannot reach it. ", "That is downtime."]
-        );
-        assert!(points("Yes. Users cannot reach it.").is_empty());
     }
 
     #[test]

@@ -126,7 +126,7 @@ impl Chunk {
             Chunk::Lab(id) => vec![id],
             Chunk::Home => vec![PAGE_STYLES, "home"],
             Chunk::Studying | Chunk::Daily | Chunk::Assessment => vec![PAGE_STYLES, "studying"],
-            Chunk::Catalogue | Chunk::Quiz | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
+            Chunk::Catalogue | Chunk::Quiz | Chunk::UserDecks | Chunk::Teaching => vec![PAGE_STYLES, self.name()],
             Chunk::Solve => vec![PAGE_STYLES, "solving"],
             Chunk::DiagramSheets => vec![PAGE_STYLES, "availability", "solving"],
             Chunk::TimelineSheets => vec![PAGE_STYLES, "history", "clocks", "solving"],

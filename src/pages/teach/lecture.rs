@@ -74,7 +74,7 @@ fn notes_table() -> Html {
 }
 
 fn labs() -> impl Iterator<Item = &'static Lab> {
-    course_path::topics().flat_map(course_path::labs_of)
+    course_path::labs()
 }
 
 /// Returns a lab's teaching notes, in the order of [`NOTE_HEADINGS`].

@@ -25,8 +25,7 @@ lazy_view! { static SAVED: () = teaching_own::load_saved_stories(render_saved); 
 pub fn OwnStories() -> Html {
     let lab = use_state_eq(|| rows::QUORUM.id.to_owned());
     let saved = use_lazy(&SAVED);
-    let labs =
-        course_path::topics().flat_map(course_path::labs_of).map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
+    let labs = course_path::labs().map(|lab| (lab.id.to_owned(), lab.title.to_owned()));
     let Location { route, query } = edit_location(&lab, attachment::NEW_DRAFT);
     let on_lab = lab.setter();
     html! {

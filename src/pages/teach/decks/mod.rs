@@ -1,26 +1,26 @@
-//! The page for user-created decks: import from a file or pasted text, edit, export and delete.
+//! The page "Your notes": turns notes and files into decks, and lists those to study, edit, export and delete.
 //!
 //! Decks are stored in this browser and are studied alongside the built-in cards.
 
+mod adding;
 mod editor;
-mod import;
+mod notes;
 mod replacement;
 
 use editor::DeckEditor;
 use faultline_platform::browser::storage::StorageError;
 use faultline_platform::content::{self, TextBundle};
-use faultline_platform::file_import::{self, ImportOptions};
 use faultline_platform::format::format_thousands;
 use faultline_platform::loader::{LoadState, use_text_bundles};
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;
 use faultline_platform::{browser, course_path, query};
 use faultline_study::decks::import::toml;
-use faultline_study::decks::{DecksHandle, DraftKind, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
+use faultline_study::decks::{DecksHandle, StorageStatus, UserDeck, csv, topic_to_deck, use_decks};
 use faultline_ui::notice::notice;
 use faultline_ui::table::{head, row, table};
 use faultline_ui::widgets::{button, client_only, confirming_button, placeholder, select};
-use import::{ImportOutcome, ImportSource, PasteFields, import_deck, import_form, import_report};
+use notes::Notes;
 use yew::prelude::*;
 
 const TOML_MIME: &str = "application/toml";
@@ -43,49 +43,24 @@ enum DeckAction {
 #[component]
 pub fn DecksPage() -> Html {
     let decks = use_decks();
-    let import_outcome = use_state(ImportOutcome::default);
-    let paste_fields = PasteFields { text: use_node_ref(), name: use_node_ref() };
     let action = use_state(DeckAction::default);
     let template_topic = use_state(|| content::published_topics().next());
     let loading = use_text_bundles(template_topic.iter().map(|topic| TextBundle::Cards(topic)).collect());
-    file_import::use_prefetch_importers();
-
-    let on_drop = {
-        let decks = decks.clone();
-        let import_outcome = import_outcome.setter();
-        Callback::from(move |event: DragEvent| {
-            if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
-                event.prevent_default();
-                import_deck(
-                    ImportSource::from_file(file),
-                    ImportOptions::default(),
-                    decks.clone(),
-                    import_outcome.clone(),
-                );
-            }
-        })
-    };
-    // A browser allows a drop only where `dragover` is cancelled.
-    let on_drag_over = Callback::from(|event: DragEvent| event.prevent_default());
 
     html! {
-        <div class="page decks" ondragover={on_drag_over} ondrop={on_drop}>
-            <h1 tabindex="-1">{ "Your own decks" }</h1>
-            <p class="lead">
-                { "Import your own questions, or your teacher’s, to study them, use them in an exam or export them. \
-                   They stay in this browser and are sent nowhere." }
-            </p>
-            { client_only(|| html! {
-                <div>
-                    { status_notice(&decks.status) }
-                    { import_form(&decks, &import_outcome.setter(), &paste_fields) }
-                    { import_report(&import_outcome, &decks, &import_outcome.setter()) }
-                    { deck_list(&decks, &action) }
-                </div>
-            }) }
-            <h2>{ "Write a deck" }</h2>
-            { how_to() }
-            { client_only(|| templates(*template_topic, &template_topic.setter(), &loading)) }
+        <div class="page decks">
+            <header>
+                <div class="page-title"><Link to={Route::Quiz}>{ "Quiz" }</Link><h1 tabindex="-1">{ "Your notes" }</h1></div>
+                <p>{ "They stay in this browser, and are sent nowhere." }</p>
+            </header>
+            { status_notice(&decks.status) }
+            <Notes decks={decks.clone()} />
+            { deck_list(&decks, &action) }
+            <details class="page-fold">
+                <summary>{ "Cards with choices, steps or numbers" }</summary>
+                { how_to() }
+                { client_only(|| templates(*template_topic, &template_topic.setter(), &loading)) }
+            </details>
         </div>
     }
 }
@@ -109,7 +84,7 @@ fn status_notice(status: &StorageStatus) -> Html {
 /// Lists the stored decks.
 fn deck_list(decks: &DecksHandle, action: &UseStateHandle<DeckAction>) -> Html {
     if decks.collection.decks().is_empty() {
-        return html! { <p>{ "You have no decks in this browser yet." }</p> };
+        return placeholder();
     }
     let entry = |deck: &UserDeck| html! { <li key={deck.id.clone()}>{ deck_view(deck, decks, action) }</li> };
     html! { <ul class="shelf">{ for decks.collection.decks().iter().map(entry) }</ul> }
@@ -146,17 +121,12 @@ fn actions(deck: &UserDeck, decks: &DecksHandle, action: &UseStateHandle<DeckAct
         Callback::from(move |_| action.set(DeckAction::Editing(id.clone())))
     };
     let query = |key: &str| query::write(&[(key, deck.topic_id())]);
-    let has_exam_cards = deck.cards.iter().any(|card| card.kind != DraftKind::Recall);
 
     html! {
         <p class="transfer">
             <Link to={Route::Study} query={query("topic")}>{ "Study" }</Link>
             <Link to={Route::Cards} query={query::write(&[("deck", deck.id.clone())])}>{ "All its cards" }</Link>
-            if has_exam_cards {
-                <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
-            } else {
-                <span class="hint">{ "No exam: its cards are all self-marked" }</span>
-            }
+            <Link to={Route::Exam} query={query("topics")}>{ "Exam" }</Link>
             <Link to={Route::CardExport} query={query("topics")}>{ "Anki, Moodle, paper" }</Link>
             { button("Edit", on_edit) }
             { save_button(deck, "toml", TOML_MIME, toml::write) }
@@ -203,7 +173,7 @@ fn how_to() -> Html {
                    The page asks about any card that is in doubt, and whether to replace the deck. \
                    A card with an error is skipped and listed, and the others are imported." }
             </p>
-            <p>{ "An exam asks only the cards that the page can mark: those with wrong choices, steps or a unit." }</p>
+            <p>{ "Homework asks only the cards that the page can mark: those with wrong choices, steps or a unit." }</p>
             <p>
                 { "Texts may use " }<code>{ "*emphasis*" }</code>{ ", " }<code>{ "**strong**" }</code>{ " and " }
                 <code>{ "`code`" }</code>{ ". HTML and web addresses are shown as plain text." }
@@ -276,7 +246,7 @@ mod tests {
     #[test]
     fn templates_import_without_errors() {
         for (name, text) in [("deck.toml", TEMPLATE_TOML), ("deck.csv", TEMPLATE_CSV)] {
-            let parsed = decks::parse(name, text, ImportOptions::default()).expect("the template is unambiguous");
+            let parsed = decks::parse(name, text, Default::default()).expect("the template is unambiguous");
             assert_eq!(parsed.errors, [], "{name}");
             assert!(parsed.cards.len() >= 3, "{name}");
         }

@@ -9,7 +9,7 @@ mod pending;
 use std::rc::Rc;
 
 use faultline_platform::browser;
-use faultline_study::decks::{CardDraft, DecksHandle, UserDeck};
+use faultline_study::decks::{CardDraft, DecksHandle, TITLE_MAX, UserDeck};
 use faultline_ui::widgets::{button, hint, message, placeholder};
 use gloo::events::EventListener;
 use pending::{EditStatus, EditorContext, Flush};
@@ -48,6 +48,7 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
         render,
     };
     use_save_on_leave(&context);
+    let name_field = use_name_field(&context);
     // The editor takes the focus, because it replaces the Edit button that opened it.
     use_effect_with((), |()| browser::focus(".editor"));
 
@@ -66,12 +67,30 @@ pub fn DeckEditor(props: &DeckEditorProps) -> Html {
             { hint("A change is saved when you leave its field, and the card keeps its progress. For a different \
                     question, add a new card. For explanations, steps and units, save the deck as CSV or TOML, change \
                     the file, and open it again.") }
+            { name_field }
             { fields::new_card(&context) }
             { if deck.cards.len() > SEARCH_THRESHOLD { search(&deck, &matching_ids.setter()) } else { placeholder() } }
             <ol>{ for cards.iter().take(*n_visible).map(|(at, card)| fields::stored_card(&context, *at, card)) }</ol>
             { if cards.len() > *n_visible { more_button(&n_visible) } else { placeholder() } }
             { status_bar(&context, &status, &props.on_close) }
         </div>
+    }
+}
+
+#[hook]
+fn use_name_field(context: &EditorContext) -> Html {
+    let typed = use_state(|| context.deck.title.clone());
+    let value = (*typed).clone();
+    let text_of = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value();
+
+    let oninput = Callback::from(move |event: InputEvent| typed.set(text_of(&event)));
+    let context = context.clone();
+    let onchange = Callback::from(move |event: Event| context.rename(text_of(&event)));
+    html! {
+        <label class="field deck-name">
+            <span>{ "Name of the deck" }</span>
+            <input type="text" dir="auto" maxlength={TITLE_MAX.to_string()} {value} {oninput} {onchange} />
+        </label>
     }
 }
 

@@ -135,6 +135,13 @@ impl EditorContext {
         self.say("Choice removed.", before.map(|before| Edit::RestoreChoice(index, before)));
     }
 
+    pub fn rename(&self, title: String) {
+        match self.decks.edit(&self.deck, Edit::Rename(title)) {
+            Ok(confirmation) => self.say(confirmation, None),
+            Err(problem) => self.say(&not_saved("", &problem), None),
+        }
+    }
+
     pub fn undo(&self, edit: Edit) {
         match self.decks.edit(&self.deck, edit) {
             Ok(confirmation) => self.say(confirmation, None),

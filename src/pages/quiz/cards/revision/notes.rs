@@ -1,40 +1,36 @@
-//! Gathers a revision sheet's entries from the cards and the glossary, which must have loaded.
+//! Chooses what fits a topic's revision page, from its cards and the glossary, which must have loaded.
 
-use faultline_platform::content::{self, Card, CardKind, Distractor, Inline, Misconception, Term, TextBundle, Topic};
+use faultline_platform::content::{self, Card, Distractor, Inline, Term, Topic, feedback_for, plain};
+use faultline_platform::course_path;
 use faultline_study::practice::NumericQuestion;
-use faultline_study::problem::ProblemKind;
 use faultline_study::problem::results::{Drill, missed};
 use faultline_study::progress::activity::Activity;
 use faultline_study::progress::{Mastery, Progress};
 
-use super::formulas::written;
-
+const N_TERMS_MAX: usize = 7;
+const N_TRAPS_MAX: usize = 4;
+const N_MISTAKES_MAX: usize = 3;
+/// The characters that a column has room for. A formula takes the room of [`FORMULA_CHARS`] beside the traps.
+const COLUMN_CHARS: usize = 1_250;
+const FORMULA_CHARS: usize = 85;
 /// The seed of the numbers with which a missed calculation is shown.
 const EXAMPLE_SEED: u64 = 1;
 
-/// Something that the student last got wrong.
-pub enum OwnMistake {
-    Card {
-        prompt: Vec<Inline>,
-        answer: Vec<Inline>,
-        why: Vec<Inline>,
-        /// The id of the misconception behind their choice.
-        belief: Option<String>,
-    },
-    Problem(&'static ProblemKind),
+/// A false belief with its correction.
+#[derive(PartialEq)]
+pub struct Trap {
+    /// The question that a wrong answer needs, if it has no general belief behind it.
+    pub question: Option<&'static [Inline]>,
+    pub belief: String,
+    pub because: &'static [Inline],
 }
 
-/// What the sheet says about one topic.
-pub struct TopicNotes {
-    pub topic: &'static Topic,
-    pub terms: Vec<&'static Term>,
-    /// Each with its name.
-    pub formulas: Vec<(&'static str, &'static str)>,
-    pub traps: Vec<&'static Misconception>,
-    /// The traps of a topic whose cards name no misconception: each card with its first wrong choice.
-    pub wrong_answers: Vec<(&'static Card, &'static Distractor)>,
-    /// The cards of an own deck, which has nothing else.
-    pub own_cards: Vec<&'static Card>,
+/// A card that the student last got wrong.
+pub struct Mistake {
+    pub prompt: Vec<Inline>,
+    /// Their choice, if the log tells which it was.
+    pub said: Option<&'static [Inline]>,
+    pub answer: Vec<Inline>,
 }
 
 /// Iterates over the ids of a topic's essential cards and its extra practice.
@@ -42,89 +38,88 @@ pub fn studied_cards(topic: &Topic) -> impl Iterator<Item = &'static str> + use<
     content::essential_cards(topic).iter().chain(content::extra_cards(topic)).copied()
 }
 
-fn card(id: &str) -> Option<&'static Card> {
-    TextBundle::Cards(content::topic_of_card(id)?).texts()?.cards.iter().find(|card| card.id == id)
+pub fn essential_cards(topic: &Topic) -> impl Iterator<Item = &'static Card> + use<> {
+    content::essential_cards(topic).iter().filter_map(|id| content::card(id))
 }
 
-/// Lists the cards, calculations and kinds of problem that were last answered wrongly.
-pub fn own_mistakes(topics: &[&'static Topic], progress: &Progress, activity: &Activity) -> Vec<OwnMistake> {
-    let drills = missed(activity, topics);
-    let ids: Vec<&str> = topics.iter().flat_map(|topic| studied_cards(topic)).collect();
+/// Returns the terms that a topic's first story names, and then those that its essential cards teach most often.
+pub fn terms(topic: &'static Topic) -> Vec<&'static Term> {
+    let term_of = |card: &Card| content::terms().iter().find(|term| term.id == card.term);
+    let taught: Vec<&Term> = essential_cards(topic).filter_map(term_of).collect();
+    let story_terms = course_path::labs_of(topic).next().map_or("", |lab| lab.summary().key_terms);
 
-    let mut mistakes = Vec::new();
-    for (id, mastery) in ids.iter().zip(progress.masteries(&ids)) {
-        if mastery == Mastery::Missed || drills.contains(&Drill::Calculation(id)) {
-            mistakes.extend(card(id).map(|card| missed_card(card, progress)));
-        }
-    }
-    for drill in drills {
-        if let Drill::Problem(kind) = drill {
-            mistakes.push(OwnMistake::Problem(kind));
-        }
-    }
-    mistakes
+    let is_in_story = |term: &Term| story_terms.split(", ").any(|name| name.eq_ignore_ascii_case(&term.title));
+    let n_cards = |term: &Term| taught.iter().filter(|other| other.id == term.id).count();
+    let mut terms = distinct(taught.iter().copied());
+    terms.sort_by_key(|term| std::cmp::Reverse((is_in_story(term), n_cards(term))));
+
+    terms.truncate(N_TERMS_MAX);
+    fitting(terms, COLUMN_CHARS, |term| term.title.len() + plain(&term.definition).len())
 }
 
-fn missed_card(card: &'static Card, progress: &Progress) -> OwnMistake {
-    let numeric = NumericQuestion::from_card(card, EXAMPLE_SEED);
-    let filled = |text: &[Inline]| numeric.as_ref().map_or_else(|| text.to_vec(), |numeric| numeric.text(text));
-    OwnMistake::Card {
-        prompt: filled(&card.prompt),
-        answer: filled(&card.answer),
-        why: filled(&card.why),
-        belief: progress.latest(&card.id).and_then(|review| review.misconception.clone()),
-    }
+/// Returns the traps in a topic's essential cards, starting with those that the student has fallen into.
+pub fn traps(topic: &Topic, progress: &Progress, n_formulas: usize) -> Vec<Trap> {
+    let mut wrong_choices: Vec<(&Card, &Distractor)> =
+        essential_cards(topic).flat_map(|card| card.distractors.iter().map(move |choice| (card, choice))).collect();
+    wrong_choices
+        .sort_by_cached_key(|(card, choice)| (choice.misconception.is_empty(), chosen(card, progress) != Some(choice)));
+
+    let trap = |(card, choice): (&'static Card, &'static Distractor)| {
+        let note = feedback_for(choice)?;
+        Some(match note.misconception {
+            "" => Trap { question: Some(&card.prompt), belief: plain(&choice.text), because: note.because },
+            belief => Trap { question: None, belief: belief.to_owned(), because: note.because },
+        })
+    };
+    let mut traps = distinct(wrong_choices.into_iter().filter_map(trap));
+
+    // One wrong answer to a question is enough.
+    traps.dedup_by(|later, earlier| later.question.is_some() && later.question == earlier.question);
+    traps.truncate(N_TRAPS_MAX);
+
+    let length =
+        |trap: &Trap| trap.question.map_or(0, |it| plain(it).len()) + trap.belief.len() + plain(trap.because).len();
+    fitting(traps, COLUMN_CHARS - n_formulas * FORMULA_CHARS, length)
 }
 
-impl TopicNotes {
-    /// Gathers each topic's notes. What several topics share is listed with the first.
-    pub fn of_topics(topics: &[&'static Topic], mistakes: &[OwnMistake]) -> Vec<TopicNotes> {
-        let mut all: Vec<TopicNotes> = Vec::new();
-        for topic in topics {
-            let mut notes = TopicNotes::new(topic, mistakes);
-            for earlier in &all {
-                notes.terms.retain(|term| !earlier.terms.contains(term));
-                notes.formulas.retain(|formula| !earlier.formulas.contains(formula));
-                notes.traps.retain(|trap| !earlier.traps.contains(trap));
-            }
-            all.push(notes);
-        }
-        all
-    }
-
-    fn new(topic: &'static Topic, mistakes: &[OwnMistake]) -> TopicNotes {
-        let essential: Vec<&Card> = content::essential_cards(topic).iter().filter_map(|id| card(id)).collect();
-        if content::is_user_topic(topic) {
-            return TopicNotes { own_cards: essential, ..TopicNotes::empty(topic) };
-        }
-
-        let terms = essential.iter().filter_map(|card| content::terms().iter().find(|term| term.id == card.term));
-        let formulas = studied_cards(topic).filter_map(card).filter_map(|card| match &card.kind {
-            CardKind::Numeric(numeric) => written(&numeric.model),
-            _ => None,
-        });
-
-        let wrong_choices = essential.iter().flat_map(|card| &card.distractors);
-        let mut traps = distinct(wrong_choices.filter_map(|choice| content::misconception(&choice.misconception)));
-        traps.sort_by_key(|trap| !mistakes.iter().any(|mistake| mistake.shows(trap)));
-
-        let first_wrong_answers = essential.iter().filter_map(|card| Some((*card, card.distractors.first()?)));
-        let wrong_answers = if traps.is_empty() { first_wrong_answers.collect() } else { Vec::new() };
-
-        let terms = distinct(terms);
-        let formulas = distinct(formulas);
-        TopicNotes { terms, formulas, traps, wrong_answers, ..TopicNotes::empty(topic) }
-    }
-
-    fn empty(topic: &'static Topic) -> TopicNotes {
-        TopicNotes { topic, terms: vec![], formulas: vec![], traps: vec![], wrong_answers: vec![], own_cards: vec![] }
-    }
+/// Returns the wrong choice that the student last made, if its misconception identifies it.
+fn chosen(card: &'static Card, progress: &Progress) -> Option<&'static Distractor> {
+    let belief = progress.latest(&card.id)?.misconception.as_ref()?;
+    let mut matching = card.distractors.iter().filter(|choice| choice.misconception == *belief);
+    matching.next().filter(|_| matching.next().is_none())
 }
 
-impl OwnMistake {
-    fn shows(&self, trap: &Misconception) -> bool {
-        matches!(self, OwnMistake::Card { belief: Some(id), .. } if *id == trap.id)
-    }
+/// Returns the cards and calculations of a topic that the student missed last, the latest first.
+pub fn mistakes(topic: &'static Topic, progress: &Progress, activity: &Activity) -> Vec<Mistake> {
+    let drills = missed(activity, &[topic]);
+    let ids: Vec<&str> = studied_cards(topic).collect();
+    let is_missed = |(id, mastery): &(&'static str, Mastery)| {
+        *mastery == Mastery::Missed || drills.contains(&Drill::Calculation(id))
+    };
+    let mut missed: Vec<&str> =
+        ids.iter().copied().zip(progress.masteries(&ids)).filter(is_missed).map(|(id, _)| id).collect();
+
+    let answered_at =
+        |id: &str| progress.latest(id).map(|review| review.at).max(activity.result(topic.id, id).map(|it| it.at));
+    missed.sort_by_cached_key(|id| std::cmp::Reverse(answered_at(id)));
+
+    let mistake = |card: &'static Card| {
+        let numeric = NumericQuestion::from_card(card, EXAMPLE_SEED);
+        let filled = |text: &[Inline]| numeric.as_ref().map_or_else(|| text.to_vec(), |numeric| numeric.text(text));
+        let said = chosen(card, progress).map(|choice| choice.text.as_slice());
+        Mistake { prompt: filled(&card.prompt), said, answer: filled(&card.answer) }
+    };
+    missed.into_iter().filter_map(content::card).take(N_MISTAKES_MAX).map(mistake).collect()
+}
+
+/// Keeps the first entries that have no more than `n_chars` together.
+fn fitting<T>(entries: Vec<T>, n_chars: usize, length: impl Fn(&T) -> usize) -> Vec<T> {
+    let mut n_used = 0;
+    let fits = |entry: &T| {
+        n_used += length(entry);
+        n_used <= n_chars
+    };
+    entries.into_iter().take_while(fits).collect()
 }
 
 /// Keeps the first of each, in order.
@@ -143,28 +138,32 @@ mod tests {
     use faultline_study::progress::Review;
     use faultline_study::testing::activity;
 
+    use super::super::formulas;
     use super::*;
 
     #[test]
     fn every_topic_has_definitions_and_traps() {
         for topic in content::published_topics() {
-            let notes = TopicNotes::new(topic, &[]);
-            assert!(!notes.terms.is_empty(), "{}", topic.id);
-            assert!(notes.traps.len() + notes.wrong_answers.len() >= 3, "{}", topic.id);
+            let n_formulas = formulas::of_topic(topic.id).len();
+            assert!(terms(topic).len() >= 4 && n_formulas <= 5, "{}", topic.id);
+            assert!(traps(topic, &Progress::default(), n_formulas).len() >= 3, "{}", topic.id);
         }
     }
 
     #[test]
-    fn own_mistakes_are_those_of_the_ticked_topics_and_their_traps_come_first() {
-        let quorums = [content::topic("quorums").unwrap()];
+    fn own_mistakes_are_those_of_the_topic_and_their_traps_come_first() {
+        let quorums = content::topic("quorums").unwrap();
         let mut progress = Progress::default();
         let reviews =
             ["leaderless-which-answer,1,again,choice,quorum-votes-on-values,0", "cap-proof,2,again,recall,,0"];
         progress.merge(&reviews.map(|line| Review::parse(line).unwrap()));
-        let activity = activity("wrong,quorums,problem-overlap-a,3 wrong,quorums,number-overlap,4");
 
-        let mistakes = own_mistakes(&quorums, &progress, &activity);
-        assert!(matches!(mistakes[..], [OwnMistake::Card { .. }, OwnMistake::Card { .. }, OwnMistake::Problem(_)]));
-        assert_eq!(TopicNotes::of_topics(&quorums, &mistakes)[0].traps[0].id, "quorum-votes-on-values");
+        let mistakes = mistakes(quorums, &progress, &activity("wrong,quorums,number-overlap,4"));
+        assert_eq!(mistakes.len(), 2);
+        assert!(!plain(&mistakes[0].prompt).contains('{'));
+        assert_eq!(
+            traps(quorums, &progress, 0)[0].belief,
+            content::misconception("quorum-votes-on-values").unwrap().name
+        );
     }
 }

@@ -45,6 +45,53 @@ pub fn flashcards() -> Html {
     SKETCH.view()
 }
 
+/// Draws a block diagram whose availability is asked for.
+pub fn problem() -> Html {
+    const SKETCH: Sketch = Sketch {
+        view_box: "0 0 300 160",
+        paths: &[
+            ("pen-line", "M18 80H126M126 54V106H214V54ZM214 80H232"),
+            ("paper", "M39 63h64v34H39ZM138 37h64v34H138ZM138 89h64v34H138Z"),
+        ],
+        labels: &[
+            ("", ["71", "86"], "99 %"),
+            ("", ["170", "60"], "99 %"),
+            ("", ["170", "112"], "99 %"),
+            ("pen", ["258", "86"], "= ?"),
+        ],
+    };
+    SKETCH.view()
+}
+
+/// Draws an exam paper with a written answer, and a stopwatch.
+pub fn exam() -> Html {
+    let paths = &[
+        ("paper", "M72 12H182V148H72Z"),
+        ("faint", "M106 34h56M106 56h40"),
+        ("solid", "M85 34a6 6 0 1 0 12 0a6 6 0 1 0-12 0M85 56a6 6 0 1 0 12 0a6 6 0 1 0-12 0"),
+        ("dashed", "M84 74h86v62H84Z"),
+        (
+            "handwriting",
+            "M93 90q3-7 6 0t6 0 6 0 6 0 6 0 6 0 6 0 6 0 6 0 6 0M93 106q3-7 6 0t6 0 6 0 6 0 6 0 6 0 6 0 6 0 6 0M93 122q3-7 6 0t6 0 6 0 6 0 6 0",
+        ),
+        ("paper", "M164 101a34 34 0 1 0 68 0a34 34 0 1 0-68 0M189 58h18M198 58v9"),
+        ("pen-line", "M198 80V101l15 10"),
+    ];
+    Sketch { view_box: "0 0 300 160", paths, labels: &[] }.view()
+}
+
+/// Draws two printed pages.
+pub fn pages() -> Html {
+    let paths = &[
+        ("paper", "M116 10 220 19 208 152 104 143Z"),
+        ("paper", "M90 12H196V148H90Z"),
+        ("solid", "M104 28h20v20h-20ZM133 28h20v20h-20Z"),
+        ("dashed", "M162 28h20v20h-20Z"),
+        ("faint", "M104 96h34M148 96h34M104 108h34M148 108h26M104 120h34M148 120h34M104 132h34M148 132h26"),
+    ];
+    Sketch { view_box: "0 0 300 160", paths, labels: &[("", ["143", "78"], "R + W > N")] }.view()
+}
+
 pub fn calendar() -> Html {
     let paths = &[("paper", "M7 10H53V52H7ZM7 22H53M19 5V14M41 5V14")];
     Sketch { view_box: "0 0 60 60", paths, labels: &[("pen", ["30", "43"], "7")] }.view()

@@ -3,24 +3,24 @@
 mod continue_bar;
 mod demo;
 mod door;
-mod due_today;
 
-use faultline_platform::content::{self, Lab, rows};
-use faultline_platform::course_path::CORE_LABS;
+use faultline_platform::content::{self, Lab};
+use faultline_platform::course_path::{self, CORE_LABS};
 use faultline_platform::navigation::Link;
-use faultline_platform::route::{PILLARS_QUERY, Route};
+use faultline_platform::route::{PILLARS_QUERY, PLAN_QUERY, Route};
 use faultline_study::progress::activity::use_activity;
 use faultline_study::progress::{CardCounts, use_progress};
 use yew::prelude::*;
 
-use self::continue_bar::continue_bar;
+use self::continue_bar::use_continue_bar;
 use self::demo::view::HomeDemo;
 use self::door::door;
 use crate::pages::common::lab_tile::lab_tile;
 use crate::pages::common::sketches;
 use crate::pages::common::thumbnail::thumbnail;
 
-const MORE_LABS: [&Lab; 6] = [&rows::STORE, &rows::RAFT, &rows::REBALANCING, &rows::COMMIT, &rows::STORM, &rows::SAVED];
+/// How many labs are shown after the core labs.
+const N_MORE_LABS: usize = 6;
 
 #[component]
 pub fn Home() -> Html {
@@ -28,10 +28,12 @@ pub fn Home() -> Html {
     let activity = use_activity();
     let topics = content::TOPICS.iter().filter(|topic| handle.counts(topic));
     let card_counts = handle.progress.count(topics.flat_map(content::essential_cards).copied());
+    let continue_bar = use_continue_bar(card_counts);
+    let more_labs = course_path::labs().skip(CORE_LABS.len()).take(N_MORE_LABS);
     let is_current = false;
     html! {
         <div class="page home">
-            { continue_bar(&activity, &handle.progress, card_counts, thumbnail) }
+            { continue_bar }
             <HomeDemo />
             <header class="shelf-head" id="map">
                 <h2>{ "Start here" }</h2>
@@ -39,14 +41,14 @@ pub fn Home() -> Html {
                 <Link to={Route::Course}>{ "Or take the whole course" }</Link>
             </header>
             <div class="tiles start">
-                { for CORE_LABS.map(|(lab, _)| lab_tile(lab, &activity, is_current)) }
+                { for CORE_LABS.map(|lab| lab_tile(lab, &activity, is_current)) }
                 { quiz_tile(card_counts) }
             </div>
             <header class="shelf-head">
                 <h2>{ "More to break" }</h2>
                 <Link to={Route::Labs}>{ format!("See all {} labs", content::LABS.len()) }</Link>
             </header>
-            <div class="tiles small">{ for MORE_LABS.map(small_tile) }</div>
+            <div class="tiles small">{ for more_labs.map(small_tile) }</div>
             { doors() }
         </div>
     }
@@ -73,7 +75,7 @@ fn doors() -> Html {
     let link = |to: Route, query: &'static str, text: &'static str| html! { <Link {to} {query}>{ text }</Link> };
     let revision = html! {
         <>
-            { link(Route::Quiz, "plan=1", "Plan my revision") }
+            { link(Route::Quiz, PLAN_QUERY, "Plan my revision") }
             <span id="pillars">{ link(Route::Course, PILLARS_QUERY, "Revise the ten pillars") }</span>
         </>
     };
@@ -81,7 +83,7 @@ fn doors() -> Html {
         door(
             sketches::calendar(),
             "Exam soon?",
-            "Enter the date, and the quiz plans your cards up to that day.",
+            "Enter the date, and get a plan for each day, with a mock exam on the last.",
             revision,
         ),
         door(

@@ -54,7 +54,7 @@ pub fn use_backup_section(handle: &ProgressHandle, decks: &DecksHandle, on_impor
 
     html! {
         <section>
-            <h2>{ "Back up your progress" }</h2>
+            <h3>{ "Back up your progress" }</h3>
             <p>
                 { "Your progress is kept in this browser and nowhere else. \
                    The backup is one file with your answers, study settings, progress in labs and lessons, own decks, stories, courses, \

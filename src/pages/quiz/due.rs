@@ -3,12 +3,15 @@
 use faultline_platform::content::{self, Lab, Topic};
 use faultline_platform::course_path::{CORE_LABS, in_course_order};
 use faultline_study::decks::DecksHandle;
-use faultline_study::progress::activity::{Activity, use_activity};
+use faultline_study::progress::activity::{Activity, Kind, use_activity};
 use faultline_study::progress::{Mastery, Progress, StorageStatus, use_progress};
 use faultline_study::scheduler::{DailyPlan, LocalTime, Schedule, interleave};
 use yew::prelude::*;
 
 use super::deck_topics::use_deck_topics;
+
+/// The latest position of a topic's first Explain card, from 0.
+const EXPLAIN_POSITION: usize = 2;
 
 /// The topics that cards come from.
 #[derive(Clone, PartialEq)]
@@ -17,6 +20,10 @@ pub struct StudyScope {
     pub all_topics: Vec<&'static Topic>,
     /// The topics of new cards, problems and exams, in course order.
     pub active: Vec<&'static Topic>,
+    /// Whether the student has selected them. Otherwise they follow the stories and lessons that are finished.
+    pub is_chosen: bool,
+    /// Those of the active topics whose cards come first, because they have been taught.
+    taught: Vec<&'static Topic>,
     /// The labs whose stories' cards come first.
     first_labs: Vec<&'static Lab>,
     /// The only topic to ask, if any.
@@ -47,34 +54,43 @@ fn use_scope(decks: Option<Vec<&'static Topic>>) -> StudyScope {
     StudyScope { is_loaded, ..StudyScope::new(all_topics, &handle.selected_topics, &activity, &handle.progress) }
 }
 
+/// Returns whether the student has finished a topic's first story or its lesson. Their own notes need neither.
+pub fn is_taught(topic: &Topic, activity: &Activity) -> bool {
+    let has_played = topic.labs.first().is_some_and(|lab| activity.contains(Kind::Story, lab, ""));
+    has_played || activity.has_read(topic) || content::is_user_topic(topic)
+}
+
 impl StudyScope {
-    /// Uses the selected topics. Until some are selected, it uses those whose lesson or story the student has finished,
-    /// or else those of the core labs. A plan for an exam without topics covers all of them.
+    /// Uses the selected topics. Until some are selected, it uses the core topics, those that have been taught and the
+    /// student's decks. A plan for an exam without topics covers all of them.
     pub(super) fn new(
         all_topics: Vec<&'static Topic>,
         selected_ids: &[String],
         activity: &Activity,
         progress: &Progress,
     ) -> StudyScope {
-        let finished: Vec<&'static Lab> = content::LABS.iter().filter(|lab| activity.lab(lab).is_finished).collect();
-        let core = CORE_LABS.map(|(lab, _)| lab);
-        let has_any = |topic: &Topic, labs: &[&Lab]| labs.iter().any(|lab| topic.labs.contains(&lab.id));
+        let is_selected = |topic: &Topic| selected_ids.iter().any(|id| id == topic.id);
+        let is_core = |topic: &Topic| CORE_LABS.iter().any(|lab| topic.labs.contains(&lab.id));
+        let is_chosen = all_topics.iter().any(|topic| is_selected(topic));
 
-        // The first rule that any topic meets decides.
-        let rules: [&dyn Fn(&Topic) -> bool; 4] = [
-            &|topic| selected_ids.iter().any(|id| id == topic.id),
-            &|_| progress.settings.exam.is_some(),
-            &|topic| activity.has_read(topic) || has_any(topic, &finished),
-            &|topic| has_any(topic, &core),
-        ];
-        let listed = in_course_order(&all_topics);
-        let mut choices =
-            rules.iter().map(|rule| listed.iter().copied().filter(|topic| rule(topic)).collect::<Vec<_>>());
-        let active = choices.find(|topics| !topics.is_empty()).unwrap_or_default();
+        let mut active = in_course_order(&all_topics);
+        if is_chosen {
+            active.retain(|topic| is_selected(topic));
+        } else if progress.settings.exam.is_none() {
+            active.retain(|topic| is_core(topic) || is_taught(topic, activity));
+        }
 
-        let unfinished_core = core.into_iter().filter(|lab| !finished.contains(lab));
-        let first_labs = finished.iter().copied().chain(unfinished_core).collect();
-        StudyScope { all_topics, active, first_labs, only: None, is_loaded: true }
+        let taught = active.iter().copied().filter(|topic| is_taught(topic, activity)).collect();
+        let first_labs = content::LABS.iter().filter(|lab| activity.lab(lab).is_finished || CORE_LABS.contains(lab));
+        StudyScope {
+            all_topics,
+            active,
+            is_chosen,
+            taught,
+            first_labs: first_labs.collect(),
+            only: None,
+            is_loaded: true,
+        }
     }
 
     /// Returns the active topics in the order of `all_topics`, as an exam's config lists them.
@@ -109,13 +125,18 @@ impl StudyScope {
         essential.into_iter().chain(extra).filter(|id| self.includes(id)).collect()
     }
 
-    /// Takes the active topics in turn.
+    /// Takes the taught topics in turn, and then the others.
     fn interleaved(&self, cards_of: fn(&Topic) -> &'static [&'static str]) -> Vec<&'static str> {
-        let topics: Vec<_> = self.active.iter().map(|topic| self.story_cards_first(topic, cards_of(topic))).collect();
-        interleave(&topics.iter().map(Vec::as_slice).collect::<Vec<_>>())
+        let (taught, others): (Vec<&Topic>, Vec<&Topic>) = self.active.iter().partition(|it| self.taught.contains(it));
+        let in_turn = |topics: Vec<&Topic>| {
+            let lists: Vec<_> = topics.iter().map(|topic| self.story_cards_first(topic, cards_of(topic))).collect();
+            interleave(&lists.iter().map(Vec::as_slice).collect::<Vec<_>>())
+        };
+        [in_turn(taught), in_turn(others)].concat()
     }
 
-    /// Starts a topic's `cards` with those that follow its stories, which need no lesson.
+    /// Starts a topic's `cards` with those that follow its stories, which need no lesson. An Explain card is among the
+    /// first, because an exam asks in writing.
     fn story_cards_first(&self, topic: &Topic, cards: &[&'static str]) -> Vec<&'static str> {
         let labs = self.first_labs.iter().filter(|lab| topic.labs.contains(&lab.id));
         let mut ordered: Vec<&'static str> = labs.flat_map(|lab| lab.story_cards()).copied().collect();
@@ -123,6 +144,11 @@ impl StudyScope {
 
         let others: Vec<_> = cards.iter().filter(|id| !ordered.contains(id)).collect();
         ordered.extend(others);
+
+        let first_explain = ordered.iter().position(|id| content::explain_cards(topic).contains(id));
+        if let Some(at) = first_explain.filter(|at| *at > EXPLAIN_POSITION) {
+            ordered[EXPLAIN_POSITION..=at].rotate_right(1);
+        }
         ordered
     }
 
@@ -186,14 +212,15 @@ mod tests {
     fn the_first_round_follows_the_stories_that_were_finished() {
         let (nothing, progress) = (Activity::default(), Progress::default());
         for selected_ids in [&[][..], &["no-such"]] {
-            assert_eq!(topics(selected_ids, &nothing, &progress), ["reliability", "quorums", "cap", "reliability"]);
+            assert_eq!(topics(selected_ids, &nothing, &progress), ["quorums", "cap", "reliability", "quorums"]);
         }
         let after_raft = activity("story,raft,,1");
         assert_eq!(topics(&[], &after_raft, &progress), ["consensus"]);
-        let queue = scope(&[], &after_raft, &progress).plan(&progress, NOW).queue;
+        let mut queue = scope(&[], &after_raft, &progress).plan(&progress, NOW).queue;
         let mut of_story = content::rows::RAFT.story_cards().to_vec();
         of_story.retain(|id| essential("consensus").contains(id));
         assert!(of_story.len() >= 3);
+        assert_eq!(queue.remove(EXPLAIN_POSITION), content::explain_cards(content::topic("consensus").unwrap())[0]);
         assert_eq!(queue[..of_story.len()], of_story);
     }
 

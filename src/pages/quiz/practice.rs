@@ -11,13 +11,14 @@ use faultline_platform::loader::use_text_bundles;
 use faultline_platform::navigation::{Link, Location, Site, use_site};
 use faultline_platform::query::{self, QueryParams, QueryWarning};
 use faultline_platform::query_values::parse_seed;
-use faultline_platform::route::Route;
+use faultline_platform::route::{PLAN_QUERY, Route};
 use faultline_study::exam::{edition_param, take_edition, take_topics};
 use faultline_study::round::ROUND_LENGTH;
 use faultline_ui::notice::query_warnings;
 use rand::seq::SliceRandom;
 use yew::prelude::*;
 
+use super::card_view::top_bar;
 use super::cards::{Ending, RoundHandle, RoundKind, RoundPlayer, SUMMARY, use_round};
 use super::due::use_study_scope;
 
@@ -187,7 +188,7 @@ fn round(site: &Site, params: PracticeParams, handle: RoundHandle, notices: Html
         Html::default()
     };
     let next = button("primary", "Ten more problems", params.next_round());
-    let ending = Ending { next: Some(next), ..Ending::default() };
+    let ending = Ending { next: Some((next, "The same kinds, with new numbers".to_owned())), ..Ending::default() };
 
     let title = Route::Practice.title();
     let kind = RoundKind::Problems(params.from);
@@ -197,11 +198,11 @@ fn round(site: &Site, params: PracticeParams, handle: RoundHandle, notices: Html
 }
 
 fn without_round(notices: Html, body: Html) -> Html {
-    html! { <div class="page card-set"><h1 tabindex="-1">{ Route::Practice.title() }</h1>{ notices }{ body }</div> }
+    html! { <div class="page card-set">{ top_bar(&Route::Practice.title(), Html::default()) }{ notices }{ body }</div> }
 }
 
 fn no_calculations() -> Html {
-    html! { <p>{ "These topics have no calculations. " }<Link to={Route::Quiz}>{ "Choose other topics" }</Link></p> }
+    html! { <p>{ "These topics have no calculations. " }<Link to={Route::Quiz} query={PLAN_QUERY}>{ "Choose other topics" }</Link></p> }
 }
 
 #[cfg(test)]

@@ -1,31 +1,38 @@
-//! "Settings and backup" on the Quiz page.
+//! "Settings and backup" as a dialog of the Quiz page.
 
 use faultline_platform::browser;
 use faultline_study::decks::use_decks;
 use faultline_study::progress::use_progress;
+use faultline_ui::dialog::Dialog;
 use yew::prelude::*;
 
 use super::backup::use_backup_section;
 use super::due::use_study_scope_with;
 use super::study_settings::settings_form;
 
-pub fn render(on_import: &Callback<()>) -> Html {
-    html! { <Settings {on_import} /> }
+pub fn render(props: &SettingsProps) -> Html {
+    html! { <Settings ..props.clone() /> }
 }
 
-#[derive(Properties, PartialEq)]
-struct SettingsProps {
-    on_import: Callback<()>,
+#[derive(Properties, Clone, PartialEq)]
+pub struct SettingsProps {
+    pub on_import: Callback<()>,
+    pub on_close: Callback<Event>,
 }
 
 #[component]
-fn Settings(SettingsProps { on_import }: &SettingsProps) -> Html {
+fn Settings(SettingsProps { on_import, on_close }: &SettingsProps) -> Html {
     let handle = use_progress();
     let decks = use_decks();
     let scope = use_study_scope_with(&decks);
     let schedule = scope.is_loaded.then(|| scope.schedule(&handle.progress, browser::local_time()));
     let backup = use_backup_section(&handle, &decks, on_import);
-    // The section opens at the foot of the page.
-    use_effect_with((), |()| browser::scroll_to("settings"));
-    html! { <>{ settings_form(&handle, schedule.as_ref()) }{ backup }</> }
+
+    html! {
+        <Dialog title="Settings and backup" class="settings-dialog" {on_close}>
+            { settings_form(&handle, schedule.as_ref()) }
+            { backup }
+            <form method="dialog" class="actions"><button>{ "Close" }</button></form>
+        </Dialog>
+    }
 }

@@ -34,7 +34,7 @@ pub fn settings_form(handle: &ProgressHandle, schedule: Option<&Schedule>) -> Ht
 
     html! {
         <section>
-            <h2>{ "How to study" }</h2>
+            <h3>{ "How to study" }</h3>
             <div class="transfer">{ retention }{ new_per_day }</div>
             // Always render an element: a change in the child count would recreate the fields above and lose focus.
             { schedule.and_then(exam_plan).map_or_else(placeholder, hint) }

@@ -4,7 +4,7 @@
 
 use faultline_platform::browser;
 use faultline_platform::content::{self, Topic};
-use faultline_platform::format::{format_interval, pluralise};
+use faultline_platform::format::pluralise;
 use faultline_platform::navigation::{Link, Location, use_site};
 use faultline_platform::query::{self, QueryParams, QueryWarning};
 use faultline_platform::query_values::{Choices, choice_name, take_choice};
@@ -16,8 +16,11 @@ use faultline_ui::notice::query_warnings;
 use yew::prelude::*;
 
 use super::header::round_header;
+use super::summary::step_back;
 use super::{Ending, RoundKind, RoundPlayer, SUMMARY, use_round};
+use crate::pages::quiz::card_view::{CardTable, Footer};
 use crate::pages::quiz::due::{StudyScope, use_study_scope};
+use crate::pages::quiz::onward::{continue_link, use_next_step};
 
 /// Which of the student's cards a round asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -124,10 +127,9 @@ pub fn DailyCards() -> Html {
     };
 
     let round = &handle.round;
-    let outlook = Outlook { set, topic, scope: &scope, progress: &progress, now };
     // A deck's card may have been deleted since the round began.
     if round.cards.is_empty() || round.cards.iter().any(|id| content::topic_of_card(id).is_none()) {
-        return without_round(&title, notices, outlook.nothing_to_ask());
+        return without_round(&title, notices, html! { <NothingToAsk {set} /> });
     }
 
     // A bookmark may name a place in a round that is long gone.
@@ -139,7 +141,11 @@ pub fn DailyCards() -> Html {
 
     let cards = round.cards.clone();
     let on_move = site.push_in_page.reform(move |to: Option<usize>| set.location(topic, to.map(|at| &*cards[at])));
-    let ending = if is_summary { outlook.ending(&round.cards) } else { Ending::default() };
+    let ending = if is_summary {
+        ending(set, topic, &set.cards(&scope, &progress, now), &round.cards)
+    } else {
+        Ending::default()
+    };
     html! { <RoundPlayer {title} kind={RoundKind::Cards} {handle} {at} {on_move} {notices} {ending} /> }
 }
 
@@ -153,100 +159,37 @@ fn without_round(title: &str, notices: Html, body: Html) -> Html {
     }
 }
 
-/// What is left to study.
-struct Outlook<'a> {
+/// Returns the ending after the `asked` cards. A student who has chosen a topic or their mistakes stays with the cards that
+/// are `left` of those, and any other goes on with the plan.
+fn ending(set: DailySet, topic: Option<&Topic>, left: &[&str], asked: &[String]) -> Ending {
+    let n_more = left.iter().filter(|id| asked.iter().all(|asked| asked != **id)).count();
+    if n_more == 0 || topic.is_none() && set != DailySet::Mistakes {
+        return Ending::default();
+    }
+
+    let next =
+        html! { <Link to={Route::Study} query={set.query(topic)} class="button primary">{ "Next round" }</Link> };
+    Ending { next: Some((next, pluralise(n_more, "more card"))), ..Ending::default() }
+}
+
+#[derive(Properties, PartialEq)]
+struct NothingToAskProps {
     set: DailySet,
-    topic: Option<&'static Topic>,
-    scope: &'a StudyScope,
-    progress: &'a Progress,
-    now: LocalTime,
 }
 
-impl Outlook<'_> {
-    fn cards(&self, set: DailySet) -> Vec<&'static str> {
-        set.cards(self.scope, self.progress, self.now)
-    }
+#[component]
+fn NothingToAsk(NothingToAskProps { set }: &NothingToAskProps) -> Html {
+    let step = use_next_step(true);
+    let heading = match set {
+        DailySet::Due => "No cards are due today",
+        DailySet::New => "You have started all of these cards",
+        DailySet::Mistakes => "No mistakes to revise",
+    };
 
-    fn link(&self, set: DailySet, class: &'static str, text: String) -> Html {
-        html! { <Link to={Route::Study} query={set.query(self.topic)} {class}>{ text }</Link> }
-    }
-
-    /// Returns the ending after a round of these cards.
-    fn ending(&self, asked: &[String]) -> Ending {
-        let n_more = n_unasked(&self.cards(self.set), asked);
-        if n_more > 0 {
-            return self.next_round(n_more);
-        }
-
-        let ending = self.rest_of_today(asked);
-        let n_new = self.cards(DailySet::New).len().min(ROUND_LENGTH);
-        if n_new == 0 {
-            return ending;
-        }
-        Ending { others: self.link(DailySet::New, "button", pluralise(n_new, "new card")), ..ending }
-    }
-
-    /// Returns the ending that leads to `n_more` cards of the same set.
-    fn next_round(&self, n_more: usize) -> Ending {
-        let note = match self.set {
-            DailySet::Due => format!("Left for today: {}.", pluralise(n_more, "other card")),
-            DailySet::New => format!("Not started yet: {}.", pluralise(n_more, "card")),
-            DailySet::Mistakes => format!("Left to revise: {}.", pluralise(n_more, "other mistake")),
-        };
-        let next = self.link(self.set, "button primary", "Next round".to_owned());
-        Ending { note, next: Some(next), ..Ending::default() }
-    }
-
-    /// Returns the ending that leads to the cards that are still due, or else to the course.
-    fn rest_of_today(&self, asked: &[String]) -> Ending {
-        let due = self.cards(DailySet::Due);
-        if due.is_empty() {
-            let note = format!("That is all for today. {}", self.next_day());
-            let next = html! { <Link to={Route::Course} class="button primary">{ "Next: continue the course" }</Link> };
-            return Ending { note, next: Some(next), ..Ending::default() };
-        }
-        if n_unasked(&due, asked) == 0 {
-            return Ending { note: "A card stays due until you get it right.".to_owned(), ..Ending::default() };
-        }
-
-        let name = format!("{} due today", pluralise(due.len(), "card"));
-        Ending { next: Some(self.link(DailySet::Due, "button primary", name)), ..Ending::default() }
-    }
-
-    /// Says when the next cards come.
-    fn next_day(&self) -> String {
-        let n_tomorrow = self.scope.plan(self.progress, self.now.tomorrow()).queue.len();
-        if n_tomorrow > 0 {
-            return format!("Tomorrow: {}.", pluralise(n_tomorrow, "card"));
-        }
-        match self.scope.plan(self.progress, self.now).next {
-            Some((days, n)) if n > 0 => format!("Next review: {} {}.", pluralise(n, "card"), format_interval(days)),
-            _ => String::new(),
-        }
-    }
-
-    fn nothing_to_ask(&self) -> Html {
-        let heading = match self.set {
-            DailySet::Due => "Nothing is due today",
-            DailySet::New => "You have started all of these cards",
-            DailySet::Mistakes => "No mistakes to revise",
-        };
-        let Ending { note, next, others } = self.ending(&[]);
-        html! {
-            <div class="set-summary">
-                <div>
-                    <h2 class="prompt" tabindex="-1">{ heading }</h2>
-                    <p class="lead">{ note }</p>
-                    <p class="actions">{ for next }{ others }</p>
-                    <p class="to-quiz"><Link to={Route::Quiz}>{ "Back to Quiz" }</Link></p>
-                </div>
-            </div>
-        }
-    }
-}
-
-fn n_unasked(cards: &[&str], asked: &[String]) -> usize {
-    cards.iter().filter(|id| asked.iter().all(|asked| asked != **id)).count()
+    let front = html! { <h2 class="prompt headline" tabindex="-1">{ heading }</h2> };
+    let back = step.as_ref().map(step_back).unwrap_or_default();
+    let footer = Footer { buttons: step.as_ref().map(continue_link).unwrap_or_default(), ..Footer::default() };
+    CardTable { name: "Summary".into(), class: classes!("set-summary"), front, back, footer }.view()
 }
 
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! The header of a round, with its progress line.
 
-use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
+
+use crate::pages::quiz::card_view::top_bar;
 
 /// A card's state on the progress line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,23 +19,23 @@ impl ProgressMark {
     }
 }
 
-/// Renders a round's title, the student's position in it, its `tools` and its progress line.
+/// Renders a round's title, its progress line, the student's position in it and its `tools`.
 pub fn round_header(title: &str, position: Html, marks: &[ProgressMark], tools: Html) -> Html {
-    html! {
-        <div class="set-header">
-            <h1 tabindex="-1">{ dynamic_text(title.to_owned()) }</h1>
+    let rest = html! {
+        <>
+            { progress_line(marks) }
             <p class="card-place">{ position }</p>
             <div class="set-tools">{ tools }</div>
-            { progress_line(marks) }
-        </div>
-    }
+        </>
+    };
+    top_bar(title, rest)
 }
 
 /// Renders a segment for each card.
 pub fn progress_line(marks: &[ProgressMark]) -> Html {
     let segments = |(mark, class): (ProgressMark, &'static str)| {
         let indices = marks.iter().enumerate().filter(|(_, other)| **other == mark);
-        html! { <path {class} d={indices.map(|(index, _)| format!("M{index} 1h.97")).collect::<String>()} /> }
+        html! { <path {class} d={indices.map(|(index, _)| format!("M{index} 1h.94")).collect::<String>()} /> }
     };
     let classes = [
         (ProgressMark::Open, "open"),

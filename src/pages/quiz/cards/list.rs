@@ -21,6 +21,7 @@ use super::interview::{self, AnswerSheet};
 use super::selection::{ANSWERS, CardSelection};
 use super::topic_list::TopicList;
 use super::{RoundKind, RoundPlayer, SUMMARY, use_round};
+use crate::pages::quiz::card_view::top_bar;
 use crate::pages::quiz::deck_topics::use_deck_topics;
 
 #[derive(Properties, PartialEq)]
@@ -152,7 +153,7 @@ fn close_card_list() -> Option<()> {
 fn no_cards(is_deck: bool, is_loading: bool) -> Html {
     html! {
         <div class="page card-set">
-            <h1 tabindex="-1">{ "Cards" }</h1>
+            { top_bar("Cards", Html::default()) }
             if !is_deck {
                 <p>{ "There are no cards here yet." }</p>
             } else if is_loading {

@@ -22,7 +22,7 @@ use faultline_ui::lazy_view;
 use yew::prelude::*;
 
 pub use self::daily::{DailyCards, DailySet};
-pub use self::header::{ProgressMark, progress_line};
+pub use self::header::{ProgressMark, progress_line, round_header};
 pub use self::list::CardList;
 pub use self::player::{RoundKind, RoundPlayer};
 pub use self::state::{RoundHandle, use_round};

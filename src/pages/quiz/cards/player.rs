@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 use super::header::{ProgressMark, round_header};
 use super::state::RoundHandle;
-use super::summary::{Ending, summary};
-use crate::pages::quiz::card_view::{PracticeCard, key_hint, use_card_keys, use_glossary};
+use super::summary::{Ending, Summary};
+use crate::pages::quiz::card_view::{Onward, PracticeCard, use_card_keys};
 
 /// What a round asks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,7 +57,6 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
     let actions = RoundActions { props: props.clone(), progress: use_progress() };
     let loading = use_text_bundles(missing_bundles(round, card_id));
     use_card_keys();
-    use_glossary(is_at_summary);
     let card = card_id.and_then(|id| content::card(id));
     let is_loaded = card.is_some() || is_at_summary;
     use_focus((round.key.clone(), round.seed, at), is_loaded);
@@ -68,8 +67,9 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
         (Some(at), Some(card)) => actions.card(at, card, &position),
         (Some(_), None) => loading.view(),
         (None, _) => {
-            let on_retry = (props.kind == RoundKind::Cards).then(|| actions.callback(RoundActions::retry));
-            summary(round, &props.ending, on_retry)
+            let is_scheduled = props.kind == RoundKind::Cards;
+            let on_retry = props.ending.has_retry.then(|| actions.callback(RoundActions::retry));
+            html! { <Summary round={round.clone()} ending={props.ending.clone()} {is_scheduled} {on_retry} /> }
         }
     };
     let part = if props.part.is_empty() { String::new() } else { format!(" · {}", props.part) };
@@ -80,7 +80,6 @@ pub fn RoundPlayer(props: &RoundPlayerProps) -> Html {
             { round_header(&props.title, place, &marks(round, at), props.tools.clone()) }
             { props.notices.clone() }
             <div>{ body }</div>
-            <p class="study-more">{ dynamic_text(card.map_or("", key_hint)) }</p>
         </div>
     }
 }
@@ -153,7 +152,7 @@ impl RoundActions {
         Callback::from(move |value| action(&actions, value))
     }
 
-    /// Saves an answer in place of any earlier one. Rating a recall card also moves on.
+    /// Saves an answer in place of any earlier one. Marking a recall card also moves on.
     fn record(&self, at: usize, mut answer: Answer) {
         let RoundPlayerProps { handle, kind, on_move, .. } = &self.props;
         if let Some(earlier) = &handle.round.answers[at] {
@@ -233,35 +232,24 @@ impl RoundActions {
                 name={format!("Card {position}")}
                 answer={round.answers[at].clone()}
                 on_answer={self.callback(move |actions, answer| actions.record(at, answer))}
-                moves={self.moves(at)}
+                onward={self.onward(at)}
                 aside={self.props.aside.clone()}
             />
         }
     }
 
-    /// Renders Undo, Previous and Next.
-    fn moves(&self, at: usize) -> Html {
+    fn onward(&self, at: usize) -> Onward {
         let RoundPlayerProps { handle, on_move, kind, .. } = &self.props;
-        let previous = handle.round.previous(at);
         let next = handle.round.next(at);
-        let is_answered = handle.round.answers[at].is_some();
-        let name = match (next, kind) {
-            // Revealing an answer records nothing until the student has rated it.
-            (None, RoundKind::Cards) if !is_answered => "Skip and finish",
+        let next_name = match (next, kind) {
             (None, _) => "Finish",
-            (_, RoundKind::Cards) if !is_answered => "Skip this card",
             (_, RoundKind::Cards) => "Next card",
             (_, RoundKind::Problems(_)) => "Next problem",
         };
-        html! {
-            <>
-                <button type="button" class="plain" hidden={!is_answered || !self.can_undo()} title="Ctrl+Z"
-                    onclick={self.callback(move |actions, _: MouseEvent| actions.undo(at))}>{ "Undo" }</button>
-                <button type="button" class="plain" disabled={previous.is_none()}
-                    onclick={on_move.reform(move |_: MouseEvent| previous)}>{ "Previous" }</button>
-                <button type="button" class={if is_answered { "primary" } else { "plain" }}
-                    onclick={on_move.reform(move |_: MouseEvent| next)}>{ name }</button>
-            </>
-        }
+
+        // Ticking an Explain card moves on at once, so the next card has its Undo.
+        let undone = if handle.round.answers[at].is_some() { Some(at) } else { handle.round.latest() };
+        let on_undo = undone.filter(|_| self.can_undo()).map(|at| self.callback(move |actions, ()| actions.undo(at)));
+        Onward { next_name, on_next: on_move.reform(move |()| next), on_undo }
     }
 }

@@ -2,13 +2,13 @@
 
 use std::ops::Range;
 
-use faultline_lab_kit::next_link::{after_story_link, next_link};
+use faultline_lab_kit::next_link::{course_link, follows_course};
 use faultline_platform::content::{self, Lab, ListEntry};
 use faultline_platform::embed;
 use faultline_platform::format::pluralise;
 use faultline_platform::navigation::{Link, Location};
 use faultline_platform::query::{self, QueryParams, QueryWarning};
-use faultline_platform::route::{CHOSEN_KEY, REVISION_SHEET_QUERY, ROUND_KEY, Route};
+use faultline_platform::route::{CHOSEN_KEY, ROUND_KEY, Route};
 use faultline_study::progress::{Mastery, Progress};
 use faultline_study::round::{ROUND_LENGTH, round_around};
 use yew::prelude::*;
@@ -151,35 +151,32 @@ impl CardSelection {
 
     /// Returns the ending of the round that stops before the card at `end`.
     pub fn ending(&self, end: usize, navigate: &Callback<Location>) -> Ending {
-        let note = if embed::is_embedded() { "" } else { "The daily quiz brings back each card that you answer. " };
+        let ending = Ending { has_retry: true, ..Ending::default() };
         if end < self.entries.len() {
-            let note = format!("{note}This list has {} more.", self.entries.len() - end);
             let to = self.card_location(end);
             let onclick = navigate.reform(move |_: MouseEvent| to.clone());
             let next = html! { <button type="button" class="primary" {onclick}>{ "Next round" }</button> };
-            return Ending { note, next: Some(next), ..Ending::default() };
+            return Ending { next: Some((next, pluralise(self.entries.len() - end, "more card"))), ..ending };
         }
 
         let next = if self.route == Route::InterviewPrep {
-            interview::sheet_link("button primary")
-        } else if let Some(lab) = self.story {
-            after_story_link(lab.id, "button primary")
+            Some((interview::sheet_link("button primary"), "The model answers, on one page".to_owned()))
         } else {
-            next_link(&self.route)
+            follows_course().then(|| (course_link("button primary"), "Your course".to_owned()))
         };
         let others = match self.tier {
-            Some(TopicList::Essential(_)) => self.other_tier_link("button").unwrap_or_default(),
+            Some(TopicList::Essential(_)) => self.other_tier_link().unwrap_or_default(),
             _ => Html::default(),
         };
-        Ending { note: note.to_owned(), next: Some(next), others }
+        Ending { next, others, ..ending }
     }
 
     /// Renders the link from a topic's essential cards to its extra practice, or back.
-    fn other_tier_link(&self, class: &'static str) -> Option<Html> {
+    fn other_tier_link(&self) -> Option<Html> {
         let other = self.tier?.other();
         let query = card_query(other.ids().first()?);
         let text = format!("{}: {}", other.name(), pluralise(other.ids().len(), "card"));
-        Some(html! { <Link to={self.route.clone()} {query} {class}>{ text }</Link> })
+        Some(html! { <Link to={self.route.clone()} {query}>{ text }</Link> })
     }
 
     pub fn masteries(&self, progress: &Progress) -> Vec<Mastery> {
@@ -199,11 +196,8 @@ impl CardSelection {
             <details class="all-cards">
                 <summary>{ summary }</summary>
                 <ol>
-                    <li hidden={embed::is_embedded()}>
-                        <Link to={Route::Cards} query={REVISION_SHEET_QUERY}>{ "Print a revision sheet" }</Link>
-                    </li>
                     { for rows }
-                    if let Some(link) = self.other_tier_link("") {
+                    if let Some(link) = self.other_tier_link() {
                         <li>{ link }</li>
                     }
                 </ol>

@@ -1,13 +1,14 @@
 //! Notices a topic that is going badly, and chooses the story or the lesson's section that teaches it.
 
-use faultline_platform::content::{self, Lab, TextBundle, Topic};
-use faultline_platform::course_path;
+use std::collections::BTreeSet;
+
+use faultline_platform::content::{self, TextBundle, Topic};
 use faultline_platform::local_date::DAY_MS;
-use faultline_platform::navigation::Location;
-use faultline_platform::route::{Route, section_query};
 use faultline_study::problem::ProblemKind;
 use faultline_study::progress::Progress;
 use faultline_study::progress::activity::Activity;
+
+use super::Teaching;
 
 /// A topic is judged by so many of its latest answers.
 const N_JUDGED: usize = 8;
@@ -17,19 +18,12 @@ const N_MISSES_MIN: usize = 3;
 /// The teaching that the plan prescribes for a topic.
 #[derive(Debug, PartialEq)]
 pub struct Remedy {
-    pub topic: &'static Topic,
+    /// The topic's first story, or its lesson once that is finished.
+    pub teaching: Teaching,
+    /// The lesson's section with the most misses, if that is known.
+    pub section: Option<&'static str>,
     pub n_missed: usize,
     pub n_answered: usize,
-    pub source: Source,
-}
-
-/// Where a topic is taught.
-#[derive(Debug, PartialEq)]
-pub enum Source {
-    /// Its first story, which the student has not finished.
-    Story(&'static Lab),
-    /// The lesson, at the section with the most misses if that is known.
-    Lesson(Option<&'static str>),
 }
 
 struct Answer {
@@ -44,17 +38,6 @@ enum Subject {
     Card(&'static str),
     /// A kind of problem, and the index of its part.
     Part(&'static ProblemKind, usize),
-}
-
-impl Remedy {
-    pub fn location(&self) -> Location {
-        match self.source {
-            Source::Story(lab) => Location { route: Route::Lab(lab), query: "step=1".to_owned() },
-            Source::Lesson(anchor) => {
-                Location { route: Route::Topic(self.topic), query: anchor.map(section_query).unwrap_or_default() }
-            }
-        }
-    }
 }
 
 /// Returns a remedy if the student has missed several of a topic's questions since they were last taught it.
@@ -75,21 +58,22 @@ pub fn remedy(topic: &'static Topic, progress: &Progress, activity: &Activity) -
         return None;
     }
 
-    let source = match course_path::labs_of(topic).next() {
-        Some(lab) if !activity.lab(lab).is_finished => Source::Story(lab),
-        _ => Source::Lesson(most_missed_section(topic, &missed)),
+    let (teaching, section) = match Teaching::of_topic(topic) {
+        story @ Teaching::Story(_) if story.finished_at(activity).is_none() => (story, None),
+        _ => (Teaching::Lesson(topic), most_missed_section(topic, &missed)),
     };
-    Some(Remedy { topic, n_missed: missed.len(), n_answered: judged.len(), source })
+    Some(Remedy { teaching, section, n_missed: missed.len(), n_answered: judged.len() })
 }
 
 /// Lists the answers to a topic's cards. A card that is repeated soon after its answer was shown proves nothing.
 fn card_answers(topic: &'static Topic, progress: &Progress) -> Vec<Answer> {
     const REPEAT_MS: u64 = DAY_MS as u64 / 4;
-    let cards = [content::essential_cards(topic), content::extra_cards(topic)].concat();
+    let cards: BTreeSet<&'static str> =
+        content::essential_cards(topic).iter().chain(content::extra_cards(topic)).copied().collect();
 
     let mut answers: Vec<Answer> = Vec::new();
     for review in progress.reviews().iter().filter(|review| review.rating.is_some()) {
-        let Some(card) = cards.iter().find(|card| **card == review.card) else { continue };
+        let Some(card) = cards.get(review.card.as_str()) else { continue };
         let subject = Subject::Card(card);
         let mut just_before = answers.iter().rev().take_while(|earlier| earlier.at + REPEAT_MS > review.at);
         if !just_before.any(|earlier| earlier.subject == subject) {
@@ -136,14 +120,14 @@ mod tests {
     use super::*;
 
     /// Answers the essential cards on quorums, one a second from 1000 ms, with a card's position and its rating.
-    fn source(answers: &[(usize, &str)], entries: &str) -> Option<Source> {
+    fn source(answers: &[(usize, &str)], entries: &str) -> Option<(Teaching, Option<&'static str>)> {
         let topic = content::topic("quorums").unwrap();
         let cards = content::essential_cards(topic);
         let mut progress = Progress::default();
         for (nth, (card, rating)) in (1..).zip(answers) {
             progress.merge(&[Review::parse(&format!("{},{nth}000,{rating},choice,,0", cards[*card])).unwrap()]);
         }
-        remedy(topic, &progress, &activity(entries)).map(|remedy| remedy.source)
+        remedy(topic, &progress, &activity(entries)).map(|remedy| (remedy.teaching, remedy.section))
     }
 
     const THREE_MISSES: [(usize, &str); 3] = [(0, "again"), (1, "again"), (2, "again")];
@@ -151,8 +135,11 @@ mod tests {
     #[test]
     fn several_misses_lead_to_the_story_and_then_to_the_lesson_until_it_is_read() {
         assert_eq!(source(&THREE_MISSES[..2], ""), None);
-        assert_eq!(source(&THREE_MISSES, ""), Some(Source::Story(&content::rows::QUORUM)));
-        assert_eq!(source(&THREE_MISSES, "story,quorum,,1"), Some(Source::Lesson(Some("leaderless"))));
+        assert_eq!(source(&THREE_MISSES, ""), Some((Teaching::Story(&content::rows::QUORUM), None)));
+        assert_eq!(
+            source(&THREE_MISSES, "story,quorum,,1"),
+            Some((Teaching::Lesson(content::topic("quorums").unwrap()), Some("leaderless")))
+        );
         assert_eq!(source(&THREE_MISSES, "story,quorum,,9000"), None);
         assert_eq!(source(&THREE_MISSES, "story,quorum,,1 reading,quorums,,9000"), None);
     }

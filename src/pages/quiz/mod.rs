@@ -142,7 +142,7 @@ fn next_section(step: &NextStep, second_choice: Option<NextStep>) -> Html {
                     <p class="eyebrow">{ dynamic_text(step.place.clone()) }</p>
                     <h2 dir="auto">{ dynamic_text(step.title.clone()) }</h2>
                 </div>
-                <p class="about">{ dynamic_text(step.about.clone()) }</p>
+                <p class="gist">{ dynamic_text(step.about.clone()) }</p>
                 <p class="actions">{ continue_link(step) }<>{ for second_choice }</></p>
             </div>
         </section>

@@ -70,7 +70,7 @@ pub fn topic_cells(topic: &Topic, counts: CardCounts, n_gained: usize) -> Html {
         <>
             <span class="title" dir="auto">{ topic.title }</span>{ " " }
             <span class="figures">
-                <b class="gain" hidden={n_gained == 0}>{ dynamic_text(format!("+{n_gained}")) }</b>{ " " }
+                <b class="cards-gained" hidden={n_gained == 0}>{ dynamic_text(format!("+{n_gained}")) }</b>{ " " }
                 { dynamic_text(figures) }<span class="hidden-name">{ unseen_words }</span>
             </span>
             <svg class="cells" viewBox={format!("0 0 {} 2", n_cards.max(1))} preserveAspectRatio="none" aria-hidden="true">

@@ -52,7 +52,7 @@ pub fn week_section(
                     { dynamic_text(date) }<span class="hidden-name">{ ": change the date" }</span>
                 </button>
             </header>
-            <ol class="days">
+            <ol class="week-days">
                 <>{ for days.iter().map(|day| day_column(day, today)) }</>
                 <li class="exam-day"><h3>{ dynamic_text(above_flag) }</h3><p>{ icon(icon::FLAG) }<b>{ "Exam" }</b></p></li>
             </ol>
@@ -81,7 +81,7 @@ fn day_column(PlannedDay { day, done, to_do }: &PlannedDay, today: Day) -> Html 
     let is_empty = done.is_empty() && to_do.is_empty();
     let nothing = if *day < today { "Missed" } else { "Free" };
     html! {
-        <li key={day.0} class={classes!("day", is_today.then_some("today"))}>
+        <li key={day.0} class={classes!("week-day", is_today.then_some("today"))}>
             { day_heading(*day, today) }
             <ul hidden={is_empty}>{ for done_tiles.chain(open_tiles) }</ul>
             <p hidden={!is_empty}>{ nothing }</p>
@@ -147,7 +147,7 @@ impl Tile {
 fn empty_week(student: &Student, handle: &ProgressHandle) -> Html {
     let today = student.now.day();
     let blank_day = |ahead| {
-        html! { <div class="day" aria-hidden="true">{ client_only(|| day_heading(today.plus(ahead), today)) }</div> }
+        html! { <div class="week-day" aria-hidden="true">{ client_only(|| day_heading(today.plus(ahead), today)) }</div> }
     };
 
     let field = NodeRef::default();
@@ -165,7 +165,7 @@ fn empty_week(student: &Student, handle: &ProgressHandle) -> Html {
     };
 
     html! {
-        <div class="days empty">
+        <div class="week-days empty">
             { for (0..WEEKDAYS.len() as u32).map(blank_day) }
             <div class="exam-day" aria-hidden="true"><p>{ icon(icon::FLAG) }</p></div>
             <form {onsubmit}>

@@ -149,7 +149,7 @@ mod tests {
                 "All of Faultline’s topics",
                 "faultline-scorm12-all-topics.zip faultline-scorm2004-all-topics.zip faultline-cmi5.zip",
             ),
-            ("CAP and consistency", "faultline-scorm12-cap.zip faultline-scorm2004-cap.zip"),
+            ("CAP theorem", "faultline-scorm12-cap.zip faultline-scorm2004-cap.zip"),
             (
                 "All programming challenges",
                 "faultline-scorm12-all-challenges.zip faultline-scorm2004-all-challenges.zip faultline-cmi5-write.zip",

@@ -4,6 +4,7 @@ mod attempts;
 mod class_results;
 mod question_set;
 mod report;
+mod written;
 
 use faultline_platform::content;
 use faultline_study::exam::{Attempt, ExamConfig, Item, Paper, QuestionSet, Report, Sitting, Version};

@@ -88,7 +88,7 @@ fn a_balanced_link_keeps_its_questions() {
 /// This fails if a released card has been removed or moved, or if `content/editions.toml` has been edited.
 #[test]
 fn the_links_of_every_closed_edition_keep_their_questions() {
-    let hashes = [1, 2, 3, 4].map(|edition| {
+    let hashes = [1, 2, 3, 4, 5].map(|edition| {
         let mut hash = Fnv1a::default();
         for topic in content::published_topics().take(18) {
             let drawn = config(&format!("seed=7&n=100&topics={}&edition={edition}", topic.id)).questions();
@@ -103,7 +103,7 @@ fn the_links_of_every_closed_edition_keep_their_questions() {
 fn a_new_link_lists_its_questions() {
     let drawn = config("n=8&topics=quorums,cap");
     let query = drawn.with_listed_questions(None).to_query();
-    assert_eq!(config(&query).chosen.len(), 8);
+    assert_eq!((config(&query).chosen.len(), config(&query).written.len()), (5, 3));
     assert_eq!(question_set(&query), QuestionSet::new(&drawn, pose));
     assert!(config("seed=7&edition=4").with_listed_questions(None).chosen.is_empty());
 }

@@ -258,7 +258,7 @@ fn parse_answer_line(answer: &mut ReportedAnswer, line: &str) {
     }
 }
 
-/// Returns the topic of a line such as `CAP and consistency: 1 of 2`.
+/// Returns the topic of a line such as `CAP theorem: 1 of 2`.
 fn scored_topic(line: &str) -> Option<&str> {
     let (topic, score) = line.rsplit_once(": ")?;
     let (n_right, n) = score.split_once(" of ")?;

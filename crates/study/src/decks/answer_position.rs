@@ -61,7 +61,7 @@ mod tests {
     use faultline_platform::content::{Card, plain};
     use faultline_platform::file_import::ImportOptions;
 
-    use crate::decks::import::{spreadsheet, toml};
+    use crate::decks::import::{format, toml};
     use crate::decks::{ParsedDeck, csv, deck_to_topic};
     use crate::question::QuestionKind;
     use crate::shuffle::printed_order;

@@ -173,7 +173,7 @@ mod tests {
             Format::Gift,
             &[CHOICE],
             expect![[r#"
-                $CATEGORY: top/Faultline/Reliability and availability
+                $CATEGORY: top/Faultline/Availability in series and parallel
 
                 // [id:nines-four-a-week]
                 ::A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, …::[html]<p>A table lists the downtime that 99.99 % allows\: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p> {
@@ -190,7 +190,7 @@ mod tests {
             &[CHOICE],
             expect![[r#"
                 id,topic,question,answer,why,wrong 1,why wrong 1,wrong 2,why wrong 2
-                nines-four-a-week,Reliability and availability,"A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?",The week: it should say 1 min 0.5 s,"A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because this error was published.",The month: it should say 5 min 15 s,"Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.",None of them: the four figures agree,"Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day."
+                nines-four-a-week,Availability in series and parallel,"A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?",The week: it should say 1 min 0.5 s,"A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because this error was published.",The month: it should say 5 min 15 s,"Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.",None of them: the four figures agree,"Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day."
             "#]],
         );
         check(
@@ -203,7 +203,7 @@ mod tests {
                 #guid column:1
                 #deck column:2
                 #tags column:5
-                faultline-nines-four-a-week	Faultline::Reliability and availability	"<p>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p><ol type=""A""><li>The week: it should say 1 min 0.5 s</li><li>The month: it should say 5 min 15 s</li><li>None of them: the four figures agree</li></ol>"	"<p>The week: it should say 1 min 0.5 s</p><p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href=""https://example.org/f/doubts/?doubt=four-nines-a-week"">this error was published</a>.</p><p><a href=""https://example.org/f/labs/availability/?d=service+99.99%25"">See it in the lab</a></p><ol type=""A""><li>✓</li><li>✗ Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.</li><li>✗ Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.</li></ol>"	faultline reliability
+                faultline-nines-four-a-week	Faultline::Availability in series and parallel	"<p>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, 4 min 23 s a month, 1 min 5 s a week, 8.6 s a day. Which entry is wrong?</p><ol type=""A""><li>The week: it should say 1 min 0.5 s</li><li>The month: it should say 5 min 15 s</li><li>None of them: the four figures agree</li></ol>"	"<p>The week: it should say 1 min 0.5 s</p><p>A week allows seven times 8.64 s, which is 60.5 s of downtime. Always check such tables, because <a href=""https://example.org/f/doubts/?doubt=four-nines-a-week"">this error was published</a>.</p><p><a href=""https://example.org/f/labs/availability/?d=service+99.99%25"">See it in the lab</a></p><ol type=""A""><li>✓</li><li>✗ Common mistake: “A month is about a tenth of a year” In fact: A month is a twelfth of a year. For a budget in minutes, the difference matters.</li><li>✗ Common mistake: “If a figure is in print, somebody has checked it” In fact: Tables are copied with their mistakes. A quick test helps: a week must have seven times the downtime of a day.</li></ol>"	faultline reliability
             "##]],
         );
         check(
@@ -212,7 +212,7 @@ mod tests {
             expect![[r#"
                 <?xml version="1.0" encoding="UTF-8"?>
                 <quiz>
-                <question type="category"><category><text>top/Faultline/Reliability and availability</text></category>
+                <question type="category"><category><text>top/Faultline/Availability in series and parallel</text></category>
                 </question>
                 <question type="multichoice">
                 <name><text>A table lists the downtime that 99.99 % allows: 52 min 35.7 s a year, …</text></name>

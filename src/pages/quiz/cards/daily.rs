@@ -186,7 +186,7 @@ fn NothingToAsk(NothingToAskProps { set }: &NothingToAskProps) -> Html {
         DailySet::Mistakes => "No mistakes to revise",
     };
 
-    let front = html! { <h2 class="prompt headline" tabindex="-1">{ heading }</h2> };
+    let front = html! { <h2 class="prompt set-headline" tabindex="-1">{ heading }</h2> };
     let back = step.as_ref().map(step_back).unwrap_or_default();
     let footer = Footer { buttons: step.as_ref().map(continue_link).unwrap_or_default(), ..Footer::default() };
     CardTable { name: "Summary".into(), class: classes!("set-summary"), front, back, footer }.view()

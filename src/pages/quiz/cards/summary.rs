@@ -133,7 +133,7 @@ fn headline(round: &Round, n_open: usize, gains: &[Gain]) -> Html {
         <>
             <div data-announce="">
                 <p class="eyebrow" hidden={above.is_empty()}>{ dynamic_text(above.clone()) }</p>
-                <h2 class="prompt headline" tabindex="-1">{ dynamic_text(headline) }</h2>
+                <h2 class="prompt set-headline" tabindex="-1">{ dynamic_text(headline) }</h2>
             </div>
             <p class="aside" hidden={!has_learning}>{ "A card with choices counts as known once you get it right twice in a row." }</p>
         </>
@@ -179,7 +179,7 @@ pub fn step_back(step: &NextStep) -> Html {
             <div>
                 <p class="eyebrow">{ dynamic_text(step.place.clone()) }</p>
                 <h3 dir="auto">{ dynamic_text(step.title.clone()) }</h3>
-                <p class="about">{ dynamic_text(step.about.clone()) }</p>
+                <p class="gist">{ dynamic_text(step.about.clone()) }</p>
             </div>
         </div>
     }

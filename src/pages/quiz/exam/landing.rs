@@ -137,7 +137,7 @@ fn headline(config: &ExamConfig, n_questions: usize) -> Html {
         Some(minutes) => format!(" in {}", pluralise(minutes.into(), "minute")),
         None => ", no time limit".to_owned(),
     };
-    html! { <h2 class="headline">{ dynamic_text(pluralise(n_questions, noun) + &limit) }</h2> }
+    html! { <h2 class="set-headline">{ dynamic_text(pluralise(n_questions, noun) + &limit) }</h2> }
 }
 
 /// Renders the choice of length, unless the link has fixed the questions.
@@ -189,7 +189,7 @@ fn rules(setup: &ExamSetup) -> Html {
     };
 
     html! {
-        <ol class="rules">
+        <ol class="exam-rules">
             <li>
                 <b>{ "Answer in any order." }</b>{ dynamic_text(kinds) }
                 <span hidden={!has_own_numbers}>

@@ -69,7 +69,11 @@ impl<'a> Planner<'a> {
         let Student { scope, progress, activity, now } = student;
         let schedule = scope.schedule(progress, *now);
         let queue = schedule.plan(|_| true).queue;
-        let remedies = scope.active.iter().filter_map(|topic| remedy(topic, progress, activity)).collect();
+
+        // A topic is taught at most once a day, or a bad day would alternate between its lesson and its cards.
+        let is_today = |at: u64| LocalTime { at, ..*now }.day() == now.day();
+        let topics = scope.active.iter().filter(|topic| !activity.taught_at(topic).is_some_and(is_today));
+        let remedies = topics.filter_map(|topic| remedy(topic, progress, activity)).collect();
         Planner { scope, progress, activity, attempts, now: *now, schedule, queue, remedies }
     }
 

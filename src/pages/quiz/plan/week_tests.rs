@@ -88,14 +88,14 @@ impl Follower {
 
     fn follow_the_plan(&mut self) -> Vec<Task> {
         let tasks: Vec<Task> = std::iter::from_fn(|| self.press_continue()).take(N_STEPS_MAX).collect();
-        assert!(tasks.len() < N_STEPS_MAX, "{tasks:?}");
+        assert!(tasks.len() < N_STEPS_MAX, "{:?}", tasks.last());
         tasks
     }
 
     /// Does the next task, unless the day's work is done.
     fn press_continue(&mut self) -> Option<Task> {
         let student = self.student();
-        let planner = Planner::with_attempts(&student, AttemptTab::load(&self.disk).attempts().clone());
+        let planner = Planner::with_attempts(&student, AttemptTab::load(&self.disk.view()).attempts().clone());
         let task = *planner.today().to_do.first()?;
 
         match (task, planner.next_step().kind) {
@@ -122,7 +122,9 @@ impl Follower {
 
     fn answer_cards(&mut self, queue: &[&str]) {
         for card in queue.iter().take(ROUND_LENGTH) {
-            let rating = if self.is_right() { "good" } else { "again" };
+            let has_read_answer =
+                self.progress.latest(card).is_some_and(|review| review.day(self.now) == self.now.day());
+            let rating = if has_read_answer || self.is_right() { "good" } else { "again" };
             self.now.at += 20_000;
             self.progress.merge(&[Review::parse(&format!("{card},{},{rating},choice,,0", self.now.at)).unwrap()]);
         }
@@ -147,7 +149,7 @@ impl Follower {
         let mut attempt = Attempt::begin(paper, self.now.at);
         self.now.at += 60_000;
         attempt.submitted_at = Some(self.now.at);
-        AttemptTab::load(&self.disk).begin(&self.disk, attempt);
+        AttemptTab::load(&self.disk.view()).begin(&self.disk.view(), attempt);
         self.mock_exam = Some(config);
     }
 

@@ -239,7 +239,7 @@ mod tests {
         };
         let [all, of_cap] = ["", "topics=cap"].map(|query| n(" ", query));
         assert_eq!((of_cap, n("", "topics=")), (content::card_ids("cap").len(), all));
-        assert!((of_cap..all).contains(&n("CAP and consistency", "topics=")));
+        assert!((of_cap..all).contains(&n("CAP theorem", "topics=")));
         assert_eq!(n("a-word-that-no-card-has", ""), 0);
     }
 

@@ -65,6 +65,7 @@ fn topics_with(query: &str, edited_at: u64, decks: &[UserDeck]) -> Vec<&'static 
         topics.push(Box::leak(Box::new(Topic {
             id,
             title: id,
+            short: id,
             is_published: true,
             labs: &[],
             n_cards: 0,

@@ -42,9 +42,10 @@ fn beats_named_format(notes: &ParsedDeck, other: &ParsedDeck) -> bool {
         return notes.n_questions() > other.n_questions() || other.n_errors >= other.cards.len();
     }
 
-    // Labelled lines would add a heading, and the text below it, to the answer above.
+    // Labelled lines would add a heading, and the text below it, to the answer above, and would find labels in code.
+    let is_misread = notes.has_sections || other.n_questions() > notes.n_questions();
     let has_only_answers = other.cards.iter().all(|card| card.kind == DraftKind::Recall && card.why.is_empty());
-    !notes.cards.is_empty() && notes.cards.len() == other.cards.len() && has_only_answers && notes.has_sections
+    !notes.cards.is_empty() && notes.cards.len() == other.cards.len() && has_only_answers && is_misread
 }
 
 /// Returns whether notes read a text better than a table without a header row, which any prose with commas resembles.

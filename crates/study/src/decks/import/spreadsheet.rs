@@ -315,11 +315,7 @@ mod tests {
             ),
             ("Is it?\tYes\tweek3", "Is it? → Yes? Yes → week3?"),
             ("Vopros;Otvet\nPochemu;Potomu", "Vopros → Otvet? Pochemu → Potomu?"),
-            (
-                "no table",
-                "line 1, column 1: there are no cards in it; begin a table with a line of names such as `question,answer`, or \
-                 write `Q:` and `A:` before the texts",
-            ),
+            ("no table", ""),
         ] {
             assert_eq!(cards_text(text), expect, "{text}");
         }
@@ -462,7 +458,7 @@ mod tests {
              this card has no question; add one · Sheets without a column `question` were left out: “Notes”.",
         );
         assert_eq!(cards_text(&(notes.clone() + &sheet("Cards", "What is it?,a\nWhy?,b"))), "What is it? a · Why? b");
-        assert!(cards_text(&notes).contains("there are no cards in it"));
+        assert_eq!(parse_ok(&notes).n_questions(), 0);
     }
 
     #[test]
@@ -511,7 +507,6 @@ mod tests {
             "",
             expect![[r#"
 
-                line 1, column 1: there are no cards in it; begin a table with a line of names such as `question,answer`, or write `Q:` and `A:` before the texts
             "#]],
         );
         check(
@@ -549,7 +544,7 @@ mod tests {
         assert_eq!(many.errors[0].position.line, 2_002);
         let long = parse_ok(&format!("question,answer\n{},a\n", "x".repeat(TEXT_MAX + 1)));
         assert!(long.errors[0].message.contains("shorten it to 4000"), "{long:?}");
-        assert_eq!(parse_ok(&"x".repeat(BYTES_MAX + 1)).n_errors, 1);
+        assert_eq!(parse_ok(&"x".repeat(crate::decks::BYTES_MAX + 1)).n_errors, 1);
         let errors = parse_ok(&format!("question,answer\n{}", ",a\n".repeat(99)));
         assert_eq!((errors.errors.len(), errors.n_errors), (crate::decks::N_ERRORS_MAX, 99));
     }

@@ -1,7 +1,8 @@
 //! Chooses what fits a topic's revision page, from its cards and the glossary, which must have loaded.
 
-use faultline_platform::content::{self, Card, Distractor, Inline, Term, Topic, feedback_for, plain};
+use faultline_platform::content::{self, Card, CardKind, Distractor, Inline, Term, Topic, plain};
 use faultline_platform::course_path;
+use faultline_study::points::points;
 use faultline_study::practice::NumericQuestion;
 use faultline_study::problem::results::{Drill, missed};
 use faultline_study::progress::activity::Activity;
@@ -13,6 +14,8 @@ const N_MISTAKES_MAX: usize = 3;
 /// The characters that a column has room for. A formula takes the room of [`FORMULA_CHARS`] beside the traps.
 const COLUMN_CHARS: usize = 1_250;
 const FORMULA_CHARS: usize = 85;
+/// The characters that either column of the mistakes has room for.
+const MISTAKES_CHARS: usize = 520;
 /// The seed of the numbers with which a missed calculation is shown.
 const EXAMPLE_SEED: u64 = 1;
 
@@ -64,14 +67,12 @@ pub fn traps(topic: &Topic, progress: &Progress, n_formulas: usize) -> Vec<Trap>
     wrong_choices
         .sort_by_cached_key(|(card, choice)| (choice.misconception.is_empty(), chosen(card, progress) != Some(choice)));
 
-    let trap = |(card, choice): (&'static Card, &'static Distractor)| {
-        let note = feedback_for(choice)?;
-        Some(match note.misconception {
-            "" => Trap { question: Some(&card.prompt), belief: plain(&choice.text), because: note.because },
-            belief => Trap { question: None, belief: belief.to_owned(), because: note.because },
-        })
-    };
-    let mut traps = distinct(wrong_choices.into_iter().filter_map(trap));
+    let trap =
+        |(card, choice): (&'static Card, &'static Distractor)| match content::misconception(&choice.misconception) {
+            Some(known) => Trap { question: None, belief: known.name.clone(), because: &known.explanation },
+            None => Trap { question: Some(&card.prompt), belief: plain(&choice.text), because: &choice.because },
+        };
+    let mut traps = distinct(wrong_choices.into_iter().map(trap));
 
     // One wrong answer to a question is enough.
     traps.dedup_by(|later, earlier| later.question.is_some() && later.question == earlier.question);
@@ -107,9 +108,23 @@ pub fn mistakes(topic: &'static Topic, progress: &Progress, activity: &Activity)
         let numeric = NumericQuestion::from_card(card, EXAMPLE_SEED);
         let filled = |text: &[Inline]| numeric.as_ref().map_or_else(|| text.to_vec(), |numeric| numeric.text(text));
         let said = chosen(card, progress).map(|choice| choice.text.as_slice());
-        Mistake { prompt: filled(&card.prompt), said, answer: filled(&card.answer) }
+        let answer = if card.kind == CardKind::Recall { opening(&card.answer) } else { filled(&card.answer) };
+        Mistake { prompt: filled(&card.prompt), said, answer }
     };
-    missed.into_iter().filter_map(content::card).take(N_MISTAKES_MAX).map(mistake).collect()
+    let mistakes = missed.into_iter().filter_map(content::card).take(N_MISTAKES_MAX).map(mistake).collect();
+
+    let length = |it: &Mistake| {
+        plain(&it.prompt).len().max(plain(&it.answer).len() + it.said.map_or(0, |said| plain(said).len()))
+    };
+    fitting(mistakes, MISTAKES_CHARS, length)
+}
+
+/// Returns the first point of a model answer, and an ellipsis if it has more.
+fn opening(answer: &[Inline]) -> Vec<Inline> {
+    let mut points = points(answer).into_iter();
+    let mut first = points.next().unwrap_or_default();
+    first.extend(points.next().map(|_| Inline::Text(" …".to_owned())));
+    first
 }
 
 /// Keeps the first entries that have no more than `n_chars` together.
@@ -141,9 +156,14 @@ mod tests {
     use super::super::formulas;
     use super::*;
 
+    fn loaded(topic: &'static Topic) -> &'static Topic {
+        content::TextBundle::Cards(topic).texts().unwrap();
+        topic
+    }
+
     #[test]
     fn every_topic_has_definitions_and_traps() {
-        for topic in content::published_topics() {
+        for topic in content::published_topics().map(loaded) {
             let n_formulas = formulas::of_topic(topic.id).len();
             assert!(terms(topic).len() >= 4 && n_formulas <= 5, "{}", topic.id);
             assert!(traps(topic, &Progress::default(), n_formulas).len() >= 3, "{}", topic.id);
@@ -152,7 +172,7 @@ mod tests {
 
     #[test]
     fn own_mistakes_are_those_of_the_topic_and_their_traps_come_first() {
-        let quorums = content::topic("quorums").unwrap();
+        let quorums = loaded(content::topic("quorums").unwrap());
         let mut progress = Progress::default();
         let reviews =
             ["leaderless-which-answer,1,again,choice,quorum-votes-on-values,0", "cap-proof,2,again,recall,,0"];

@@ -71,12 +71,12 @@ fn entry(head: &str, text: &[Inline]) -> Html {
 }
 
 fn trap_entry(Trap { question, belief, because }: Trap) -> Html {
-    let quoted = belief.replace('“', "‘").replace('”', "’");
+    let quoted = belief.trim_end_matches('.').replace('“', "‘").replace('”', "’");
     html! {
         <p class="crossed">
             { icon(icon::CROSS) }
             { for question.map(|question| html! { <>{ definition(question) }{ " " }</> }) }
-            <b><span class="hidden-name">{ "False: " }</span>{ format!("“{quoted}”") }</b>{ " " }{ definition(because) }
+            <b><span class="hidden-name">{ "False: " }</span>{ format!("“{quoted}.”") }</b>{ " " }{ definition(because) }
         </p>
     }
 }

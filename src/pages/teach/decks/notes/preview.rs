@@ -49,7 +49,7 @@ pub fn usual_forms(title: &'static str, lead: Html) -> Html {
     html! {
         <div key={title}>
             <h2 data-announce="">{ title }</h2>
-            <p class="about">{ lead }</p>
+            <p class="gist">{ lead }</p>
             <ul class="forms">{ for forms.map(form) }</ul>
             <p class="aside">{ "Flashcards from Obsidian, Anki, Quizlet and Moodle work too, and so do spreadsheets." }</p>
         </div>
@@ -73,7 +73,7 @@ impl Preview<'_> {
         html! {
             <div key="preview">
                 <h2 data-announce="">{ dynamic_text(title) }</h2>
-                <p class="about">{ dynamic_text(covered) }</p>
+                <p class="gist">{ dynamic_text(covered) }</p>
                 <div>{ for notes.iter().map(|note| html! { <p class="aside">{ message(note) }</p> }) }</div>
                 { self.skipped() }
                 <ul class="note-cards">{ for cards.iter().zip(covers).take(N_SHOWN_MAX).map(note_card) }</ul>

@@ -51,9 +51,20 @@ fn a_labelled_answer_runs_to_the_next_question_heading_or_rule() {
     check(
         "Q. Explain **leases**.\n\nThey *end*.\n\n- Why would they?\n\t- Holders crash.\n---\nAside\nQ: Open?\n\
          ## Locks\nQ: Short? A: Yes.\nQ: Given x = 1,\nwhat is x?\nA: One\n\n## Reading\n\nChapter 5\n\nQ: short?\nNo.",
-        expect![[r#""#]],
+        expect![[r#"
+            Explain leases. → They end. ¶ - Why would they? ¶ ____- Holders crash.
+            Short? → Yes.
+            Given x = 1, ¶ what is x? → One
+            line 9: Open? → nothing
+            line 20, column 1: this question repeats line 11; join the two answers
+        "#]],
     );
-    check("Q: One?\nA: Yes\n\n## Reading\n\nChapter 5\n", expect![[r#""#]]);
+    check(
+        "Q: One?\nA: Yes\n\n## Reading\n\nChapter 5\n",
+        expect![[r#"
+        One? → Yes
+    "#]],
+    );
 }
 
 #[test]
@@ -61,7 +72,13 @@ fn headings_and_list_items_ask_if_they_are_worded_as_questions() {
     check(
         "# Week 6\n## 1. Why replicate?\nTo survive.\n### In short\nCopies.\n## Dates\nMonday\n## Explain lag\nDelay.\n\
          # More\n      #### Why shard?\n   - To grow.\nProse\n- Open?\n- Why hash?\n    - To spread.\n- A fact\n",
-        expect![[r#""#]],
+        expect![[r#"
+            Why replicate? → To survive. ¶ In short ¶ Copies.
+            Explain lag → Delay.
+            Why shard? → - To grow.
+            Why hash? → - To spread.
+            line 14: Open? → nothing
+        "#]],
     );
 }
 
@@ -70,7 +87,14 @@ fn numbered_and_bare_questions_need_no_indentation() {
     check(
         "1. What is a lease?\nA lock that ends.\n2) Describe failover.\n1. Detect\n2. Elect\n3. Redirect\n\n\
          **3. Why?**\nBecause, as we saw.\n4. Open?\n5. A statement\n\n**What is gossip?**\nTelling neighbours.\n\nAnd then?\nAll know.",
-        expect![[r#""#]],
+        expect![[r#"
+            What is a lease? → A lock that ends.
+            Describe failover. → 1. Detect ¶ 2. Elect ¶ 3. Redirect
+            Why? → Because, as we saw.
+            What is gossip? → Telling neighbours.
+            And then? → All know.
+            line 10: Open? → nothing
+        "#]],
     );
 }
 
@@ -79,7 +103,14 @@ fn obsidian_flashcards_are_read_on_one_line_or_several() {
     check(
         "---\ntags: flashcards\n---\n#flashcards/ds\nQuorum::A majority\n<!--SR:!2027-01-01,3,250-->\n\
          What is `std::vec`? ::: A list, of sorts\nOpen::\n\nThe leader\ncrashes\n?\nA follower\ntakes over\n\nAside\n\nOne\n??\n1\nTwo\n?\n2",
-        expect![[r#""#]],
+        expect![[r#"
+            Quorum → A majority
+            What is std::vec? → A list, of sorts
+            The leader ¶ crashes → A follower ¶ takes over
+            One → 1
+            Two → 2
+            line 8: Open → nothing
+        "#]],
     );
 }
 
@@ -97,13 +128,19 @@ fn formulas_and_code_keep_their_text() {
     }
     check(
         "Q: What prints?\n```py\n# Why?\nQ: no\nif a:\n    print(a * b * c, r'\\[')\n```\nA: `**x`, W \\+ R\n\n```\nQ: not one\n```",
-        expect![[r#""#]],
+        expect![[r#"
+        "#]],
     );
 }
 
 #[test]
 fn a_deck_in_a_code_block_is_unwrapped() {
-    check("Here you are:\n```markdown\n**Q:** Why?\n**A:** So.\n```\nMore?", expect![[r#""#]]);
+    check(
+        "Here you are:\n```markdown\n**Q:** Why?\n**A:** So.\n```\nMore?",
+        expect![[r#"
+        Why? → So.
+    "#]],
+    );
 }
 
 #[test]
@@ -111,8 +148,21 @@ fn prose_makes_no_cards_and_a_table_stays_a_table() {
     let prose = read("# Faults\n\nDisks fail, links fail, and people err.\nWe cope, mostly.\nIt costs, of course.\n");
     assert_eq!((prose.n_questions(), prose.outside_lines), (0, vec![1, 3, 4, 5]));
 
-    check("What is std::vec?,A list\nWhat is a lease?,A lock\nWhy?,So", expect![[r#""#]]);
-    check("1. Why?\tSo\nand so\nQ: How?\tThus", expect![[r#""#]]);
+    check(
+        "What is std::vec?,A list\nWhat is a lease?,A lock\nWhy?,So",
+        expect![[r#"
+        What is std::vec? → A list
+        What is a lease? → A lock
+        Why? → So
+    "#]],
+    );
+    check(
+        "1. Why?\tSo\nand so\nQ: How?\tThus",
+        expect![[r#"
+        1. Why? → So ¶ and so
+        Q: How? → Thus
+    "#]],
+    );
 }
 
 #[test]

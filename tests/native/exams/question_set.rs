@@ -96,7 +96,7 @@ fn the_links_of_every_closed_edition_keep_their_questions() {
         }
         prng::base32_id(hash.finalize())
     });
-    expect_test::expect!["0zkv1p7 5rdjbwd gtahxty myefvep"].assert_eq(&hashes.join(" "));
+    expect_test::expect!["0zkv1p7 5rdjbwd gtahxty myefvep c3zyzn0"].assert_eq(&hashes.join(" "));
 }
 
 #[test]

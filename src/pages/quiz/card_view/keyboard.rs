@@ -2,8 +2,8 @@
 //! presses the primary button. On a calculation, a digit starts the answer. While an answer is being written, it takes
 //! Ctrl + Enter.
 //!
-//! Enter and Space also apply while the focus is on no control at all. Letters and digits need the focus in the card,
-//! because speech input and screen readers use them too (WCAG 2.1.4).
+//! Enter and Space also apply while the focus is on no control at all. Letters and digits need the focus in the card
+//! or on its title, because speech input and screen readers use them too (WCAG 2.1.4).
 
 use faultline_platform::browser;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -65,7 +65,7 @@ fn visible_control(selector: &str) -> Option<HtmlElement> {
 
 fn is_meant_for_card(key: &str, target: &Element) -> bool {
     let is_typing = matches(target, "textarea, select") || matches(target, "[type=text]") && key != "Enter";
-    let is_in_card = matches(target, ".card-view, .card-view *");
+    let is_in_card = matches(target, ".card-view, .card-view *, .card-set h1");
     let continues = matches!(key, "Enter" | " ") && matches(target, "body, main, h1");
     (is_in_card || continues) && !is_typing
 }

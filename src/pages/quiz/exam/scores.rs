@@ -81,7 +81,9 @@ fn automatic_row(report: &Report, position: usize) -> Row {
     let (question, whole, answers) = match &item.task {
         ExamTask::Card(question) => {
             let prompt = question.text(&question.card.prompt);
-            (definition(&question_sentence(&prompt)), prompt_view(&prompt, definition), answer_rows(question, response))
+            let blank = response.is_none().then(|| html! { <p class="no-answer">{ "✗ You gave no answer." }</p> });
+            let answers = html! { <>{ blank }{ answer_rows(question, response) }</> };
+            (definition(&question_sentence(&prompt)), prompt_view(&prompt, definition), answers)
         }
         ExamTask::Part(part) => {
             let asked = &part.part().question;

@@ -15,6 +15,8 @@ use faultline_platform::{browser, file_import};
 use faultline_study::decks::{CardDraft, DecksHandle, N_CARDS_MAX, ParsedDeck, card_to_draft};
 use faultline_study::progress::{ProgressHandle, use_progress};
 use faultline_ui::icon::{self, icon};
+use faultline_ui::lazy::use_lazy;
+use faultline_ui::lazy_view;
 use faultline_ui::widgets::dynamic_text;
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;
@@ -28,6 +30,8 @@ use super::adding::{Addition, Conflict, conflict_prompt, prepare};
 const EXAMPLE: &str = include_str!("example.md");
 /// Selector of the message about the last step.
 const MESSAGE: &str = ".notes-found .message";
+
+lazy_view! { static PARSER: Source => Result<ParsedDeck, ImportBlocked> = own_decks_parser::load_deck_parser(Source::parse); }
 
 /// What has happened since the text last changed.
 #[derive(Clone, Default, PartialEq)]
@@ -53,7 +57,11 @@ pub fn Notes(NotesProps { decks }: &NotesProps) -> Html {
     let adopted = use_state(Adopted::new);
     file_import::use_prefetch_importers();
 
-    let parsed = use_memo((*source).clone(), Source::parse);
+    let parser = use_lazy(&PARSER);
+    let parse = parser.get();
+    let parsed = use_memo(((*source).clone(), parse.is_some()), |(source, _)| {
+        parse.map_or_else(|| Ok(ParsedDeck::default()), |parse| parse(source))
+    });
     let coverage = use_memo(TextBundle::Search.is_loaded(), |_| Coverage::new());
     let offered = (*parsed).as_ref().map(|deck| offered_cards(deck, &coverage)).unwrap_or_default();
     let course_cards = use_course_cards(offered.intersection(&adopted).copied().collect());
@@ -81,6 +89,7 @@ pub fn Notes(NotesProps { decks }: &NotesProps) -> Html {
     };
     let found = match (&*outcome, &*parsed) {
         (Outcome::Conflict(conflict), _) => conflict_prompt(conflict, decks, &on_store),
+        _ if parse.is_none() && !source.text.is_empty() => parser.message(),
         (_, Err(blocked)) => blocked_view(blocked, &source, &on_change),
         (_, Ok(deck)) if deck.n_questions() == 0 => no_questions(&source, &on_change),
         (_, Ok(deck)) => Preview { parsed: deck, coverage: &coverage, adopted: &adopted, on_adopt: &on_adopt }.view(),

@@ -16,13 +16,14 @@
 //                                            from a press in a lab's picture to the next paint
 //   node bench.mjs live <name> <address>     frames a second while a live run plays
 //   node bench.mjs deck <name> <site>        a deck of 2,000 cards with 20 reviews each: until its list stands, until a
-//                                            question is asked, until its file is imported, and the longest task meanwhile
+//                                            question is asked, until its file or as many notes are previewed, until Quiz
+//                                            shows the week with 10,000 reviews, and the longest task meanwhile
 //   node bench.mjs beside <site> <other> [selector]
 //                                            the quorum lab in one folder and the page in another by turns: until each can
 //                                            be used, and from a press of an arrow key on its first slider to the next paint
 //   node bench.mjs frames <name> <folder>    a page of another site with six frames of the built site: until the first
 //                                            and until all can be used, and the bytes sent, together and each alone
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -490,8 +491,27 @@ function bigDeck() {
   return { decks, progress: lines.join("") };
 }
 
-/** Until an element stands, from the start of the navigation; and the longest task up to then. */
-async function untilThere(address, selector, kept, slowdown) {
+/** Notes with 2,000 questions, some of which the course covers. */
+function bigNotes() {
+  const subjects = ["a quorum", "replication lag", "the CAP theorem", "a lease", "consistent hashing"];
+  const entry = (n) => `**Q:** What is ${subjects[n % 5]} in system ${n}?\n\n- It is **case ${n}**.\n- See \`page ${n}\`.\n\n`;
+  return Array.from({ length: 2_000 }, (_, n) => entry(n)).join("");
+}
+
+/** What a browser keeps of 10,000 reviews of the course's cards, with an exam in a week. */
+function longHistory() {
+  const content = new URL("../../content/", import.meta.url);
+  const names = readdirSync(content, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith("cards.toml"));
+  const files = names.map((name) => new URL(name, content));
+  const ids = files.flatMap((file) => [...readFileSync(file, "utf8").matchAll(/^id = "(.+)"/gm)].map(([, id]) => id));
+  const exam = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
+  const review = (n) => `${ids[(n * 7) % ids.length]},${Date.now() - (10_000 - n) * 900_000},${n % 5 ? "good" : "again"},choice,,60\n`;
+  const head = `faultline-progress,2\nsettings,1,retention=90,new=10,exam=${exam}\ncard,at,rating,how,misconception,zone\n`;
+  return { decks: "faultline-decks,1\n", progress: head + Array.from({ length: 10_000 }, (_, n) => review(n)).join("") };
+}
+
+/** Until an element stands, from the start of the navigation or from the app being ready; and the longest task up to then. */
+async function untilThere(address, selector, kept, slowdown, isFromReady = false) {
   const context = await browser.newContext({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   await page.goto(new URL("404.html", address).href);
@@ -505,35 +525,36 @@ async function untilThere(address, selector, kept, slowdown) {
       for (const { duration } of list.getEntries()) window.longest = Math.max(window.longest, duration);
     }).observe({ type: "longtask", buffered: true });
     const look = () => {
+      if (!window.readyAt && document.querySelector("[data-app=ready]")) window.readyAt = performance.now();
       if (!window.there && document.querySelector(selector)) window.there = performance.now();
     };
-    new MutationObserver(look).observe(document, { subtree: true, childList: true });
+    new MutationObserver(look).observe(document, { subtree: true, childList: true, attributeFilter: ["data-app"] });
   }, selector);
   await slow(page, slowdown);
   await page.goto(address);
   await page.waitForFunction(() => window.there);
   // The task that made it is told after it is over.
   await page.waitForTimeout(SETTLE_MS);
-  const measured = await page.evaluate(() => [window.there, window.longest]);
+  const [readyAt, there, longest] = await page.evaluate(() => [window.readyAt, window.there, window.longest]);
   await context.close();
-  return measured;
+  return [isFromReady ? Math.max(0, there - readyAt) : there, longest];
 }
 
-/** From choosing the deck's file until the deck is listed, and the longest task meanwhile. */
-async function untilImported(address, selector, { decks }, slowdown) {
+/** From choosing a file until its cards are previewed, and the longest task meanwhile. */
+async function untilPreviewed(address, file, slowdown) {
   const page = await browser.newPage({ serviceWorkers: "block", viewport: { width: 1280, height: 800 } });
   await page.goto(address);
   await page.waitForSelector("[data-app=ready] input[type=file]", { state: "attached" });
   await page.waitForTimeout(SETTLE_MS);
   await slow(page, slowdown);
   const measured = await page.evaluate(
-    async ([csv, selector, settle]) => {
+    async ([file, selector, settle]) => {
       let longest = 0;
       new PerformanceObserver((list) => {
         for (const { duration } of list.getEntries()) longest = Math.max(longest, duration);
       }).observe({ type: "longtask" });
       const [field, transfer] = [document.querySelector("input[type=file]"), new DataTransfer()];
-      transfer.items.add(new File([csv], "big.csv"));
+      transfer.items.add(new File([file.text], file.name));
       field.files = transfer.files;
       const start = performance.now();
       field.dispatchEvent(new Event("change", { bubbles: true }));
@@ -542,7 +563,7 @@ async function untilImported(address, selector, { decks }, slowdown) {
       await new Promise((resolve) => setTimeout(resolve, settle));
       return [time, longest];
     },
-    [decks.slice(decks.indexOf("id,")), selector, SETTLE_MS],
+    [file, ".note-cards li", SETTLE_MS],
   );
   await page.close();
   return measured;
@@ -550,16 +571,18 @@ async function untilImported(address, selector, { decks }, slowdown) {
 
 async function decks() {
   const kept = bigDeck();
-  for (const [what, path, selector] of [
-    ["list", "cards/?deck=big", ".all-cards li:nth-child(2000)"],
-    ["study", "study/?topic=own-big", ".card .prompt"],
-    ["import", "deck/", ".shelf li"],
-  ]) {
+  const table = { name: "big.csv", text: kept.decks.slice(kept.decks.indexOf("id,")) };
+  const pages = {
+    list: (slowdown) => untilThere(`${target}cards/?deck=big`, ".all-cards li:nth-child(2000)", kept, slowdown),
+    study: (slowdown) => untilThere(`${target}study/?topic=own-big`, ".card-view .prompt", kept, slowdown),
+    import: (slowdown) => untilPreviewed(`${target}deck/`, table, slowdown),
+    notes: (slowdown) => untilPreviewed(`${target}deck/`, { name: "big.md", text: bigNotes() }, slowdown),
+    quiz: (slowdown) => untilThere(`${target}quiz/`, ".week-day.today", longHistory(), slowdown, true),
+  };
+  for (const [what, measure] of Object.entries(pages)) {
     for (const slowdown of SLOWDOWNS) {
       const runs = [];
-      for (let run = 0; run < RUNS; run += 1) {
-        runs.push(await (what === "import" ? untilImported : untilThere)(`${target}${path}`, selector, kept, slowdown));
-      }
+      for (let run = 0; run < RUNS; run += 1) runs.push(await measure(slowdown));
       console.log(`${name}-${what}-${slowdown}x ${median(runs.map(([there]) => there))}`);
       console.log(`${name}-${what}-${slowdown}x-longest ${median(runs.map(([, longest]) => longest))}`);
     }

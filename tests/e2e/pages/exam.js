@@ -5,12 +5,14 @@ export function examPage(page) {
   const numbers = page.getByRole("navigation", { name: "Questions" });
   return {
     question,
-    prompt: question.getByRole("heading"),
+    prompt: question.getByRole("heading", { level: 2 }),
     choices: question.getByRole("list", { name: "Choices" }).getByRole("button"),
     numbers,
     answered: numbers.getByRole("button", { name: /\d[a-d]?, answered/ }),
-    score: page.getByRole("heading", { name: /^\d+ of \d+ (correct|marks)$/ }),
-    unanswered: page.getByText("You gave no answer").filter({ visible: true }),
+    score: page.getByRole("region", { name: "Marked automatically" }).getByRole("heading"),
+    ownScore: page.getByRole("region", { name: "Marked by you" }).getByRole("heading"),
+    /** The result's notes on unanswered questions, which it shows on paper. */
+    unanswered: page.locator(".marked-question").filter({ hasText: "You gave no answer" }),
     async handIn() {
       await page.getByRole("button", { name: "Hand in" }).first().click();
       await page.getByRole("dialog").getByRole("button", { name: "Hand in" }).click();
@@ -21,6 +23,6 @@ export function examPage(page) {
      */
     goTo: (label) => numbers.getByRole("button", { name: new RegExp(`^Question ${label},`) }).click(),
     /** Opens the name field and the buttons that copy, print and delete the result. */
-    share: () => page.getByText("Share or print").click(),
+    share: () => page.locator(".share-result > summary").click(),
   };
 }

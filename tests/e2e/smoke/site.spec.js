@@ -2,6 +2,7 @@
 import { CHOICE_CARD, cardPage, RECALL_CARD } from "../pages/cards.js";
 import { examPage } from "../pages/exam.js";
 import { labPage, labPath } from "../pages/lab.js";
+import { notesPage } from "../pages/notes.js";
 import { protocolEditor } from "../pages/protocol-editor.js";
 import { courseTopic, navLink } from "../pages/site.js";
 import { follow, open, ready, STILL } from "../support/faultline.js";
@@ -16,7 +17,7 @@ test("the home page leads to a lesson, its lab and its cards, and Back returns",
   const main = page.getByRole("main");
   const heading = page.getByRole("heading", { level: 1 });
   await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
-  await expect(heading).toHaveText("CAP and consistency");
+  await expect(heading).toHaveText("CAP theorem");
   await follow(page, main.getByRole("link", { name: / lab$/ }).first(), "**/labs/cap/**");
   await expect(labPage(page, "cap").story.region).toBeVisible();
   await page.locator(".lab-menu > summary").click();
@@ -24,7 +25,7 @@ test("the home page leads to a lesson, its lab and its cards, and Back returns",
   await expect(cardPage(page).question).toBeVisible();
   await page.goBack();
   await page.goBack();
-  await expect(heading).toHaveText("CAP and consistency");
+  await expect(heading).toHaveText("CAP theorem");
 });
 
 test("a search result opens its card", async ({ page }) => {
@@ -36,20 +37,20 @@ test("a search result opens its card", async ({ page }) => {
 });
 
 test("answered cards are counted and survive a reload", async ({ page }) => {
-  const { button, reveal } = cardPage(page);
+  const { button } = cardPage(page);
   await open(page, CHOICE_CARD.path);
   await button(CHOICE_CARD.wrong).click();
   await open(page, RECALL_CARD.path);
-  await reveal.click();
-  await button("Good").click();
+  await cardPage(page).recall();
+  await page.getByRole("link", { name: "Back to Quiz" }).click();
   await page.getByRole("link", { name: "Course", exact: true }).first().click();
-  await expect(courseTopic(page, "Reliability and availability")).toContainText(/Cards 1 of \d+ known/);
+  await expect(courseTopic(page, "Availability in series and parallel")).toContainText(/Cards 1 of \d+ known/);
   await page.reload();
   await ready(page);
-  await expect(courseTopic(page, "Reliability and availability")).toContainText(/Cards 1 of \d+ known/);
+  await expect(courseTopic(page, "Availability in series and parallel")).toContainText(/Cards 1 of \d+ known/);
 
   await page.getByText("Your cards and reviews").click();
-  const row = page.getByRole("row").filter({ hasText: "Reliability and availability" });
+  const row = page.getByRole("row").filter({ hasText: "Availability in series and parallel" });
   // The card that was answered wrongly is an extra one, so it is not among the essential cards being learnt.
   await expect(row.getByRole("cell").nth(1)).toHaveText("0");
   await expect(row.getByRole("cell").nth(2)).toHaveText("1");
@@ -71,15 +72,15 @@ test("an exam is handed in and marked", async ({ page }) => {
   await page.getByRole("button", { name: "Begin" }).click();
   await expect(page.getByRole("article", { name: /^Question/ })).toBeVisible();
   await examPage(page).handIn();
-  await expect(examPage(page).score).toHaveText("0 of 4 correct");
+  await expect(examPage(page).score).toHaveText("0 of 4 marks");
   await expect(examPage(page).unanswered).toHaveCount(4);
 });
 
 test("an imported deck can be studied", async ({ page }) => {
   await open(page, "deck/");
   const buffer = Buffer.from("question,answer,wrong 1\nIs a timeout a failure?,Not always,Always\n");
-  await page.getByLabel("Open a file").setInputFiles({ name: "Week 1.csv", mimeType: "text/csv", buffer });
-  await expect(page.getByText("“Week 1” opened: 1 card.")).toBeVisible();
+  await notesPage(page).addFile({ name: "Week 1.csv", mimeType: "text/csv", buffer });
+  await expect(page.getByText("“Week 1” added: 1 card.")).toBeVisible();
   await page.getByRole("region", { name: "Week 1" }).getByRole("link", { name: "Study" }).click();
   await expect(cardPage(page).question).toHaveAccessibleName("Is a timeout a failure?");
 });

@@ -2,6 +2,7 @@
 // open: pages.spec.js and every-lab.spec.js.
 import { availabilityLab as lab } from "../pages/availability.js";
 import { examPage } from "../pages/exam.js";
+import { quizPage } from "../pages/quiz.js";
 import { expect, labLink, open, serveAtRoot, STILL, test } from "../support/faultline.js";
 import { expectNoViolations, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -45,8 +46,8 @@ check("a card with a wrong answer", "cards/reliability/?card=reliability-always-
   await expect(page.getByRole("article").getByText("You said")).toBeVisible();
 });
 check("a revealed card", "cards/reliability/?card=reliability-planned-maintenance", async (page) => {
-  await page.getByRole("button", { name: "Reveal the answer" }).click();
-  await expect(page.getByRole("group", { name: "How well did you know it?" })).toBeVisible();
+  await page.getByRole("button", { name: "Show the answer" }).click();
+  await expect(page.getByRole("group", { name: /^Model answer/ })).toBeVisible();
 });
 check("the lab with a faulty link and a faulty text", "labs/availability/?beta=200&trace=1.elsewhere", async (page) => {
   await lab(page).tabs.open("Settings");
@@ -73,7 +74,16 @@ check("a lab with a definition open", "labs/quorum/", async (page) => {
 check("a card that is studied, and the end of the day", "study/?topic=reliability", async (page) => {
   await page.evaluate(() => localStorage.setItem("faultline.progress", "faultline-progress,2\nsettings,1,retention=90,new=0\ncard,at,rating,how,misconception,zone\n"));
   await open(page, "study/");
-  await expect(page.getByRole("heading", { name: "Nothing is due today" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "No cards are due today" })).toBeVisible();
+});
+check("Quiz with a week", "quiz/", async (page) => {
+  await quizPage(page).plan(new Date(Date.now() + 5 * 86_400_000).toISOString().slice(0, 10));
+  await expect(page.locator(".week-day.today")).toBeVisible();
+});
+check("the dialog for topics", "quiz/?plan=1", (page) => expect(quizPage(page).dialog).toBeVisible());
+check("notes with their preview", "deck/", async (page) => {
+  await page.getByRole("button", { name: "try an example" }).click();
+  await expect(page.getByRole("heading", { name: "3 cards from 4 questions" })).toBeVisible();
 });
 check("an exam in progress", "exam/?seed=7&n=6&topics=cap,quorums", async (page) => {
   await page.getByRole("button", { name: "Begin" }).click();

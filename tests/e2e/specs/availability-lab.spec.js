@@ -352,7 +352,7 @@ test("Back and Forward restore the edited diagram", async ({ page }) => {
   await text.fill("x 99%");
   await expectParameter("d", "x 99%");
   await page.goBack();
-  await expect(page.getByRole("heading", { level: 1, name: "Reliability and availability" })).toBeVisible();
+  await expect(page.getByRole("heading", { level: 1, name: "Availability in series and parallel" })).toBeVisible();
   await page.goForward();
   await tabs.open("Settings");
   await expect(text).toHaveValue("x 99%");

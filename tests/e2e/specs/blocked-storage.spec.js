@@ -43,13 +43,14 @@ for (const [name, block, said] of [
     const note = page.locator("[data-announce]").filter({ hasText: said });
     await expect(note).toContainText("Save your answers as a file");
     // The answer lasts from page to page.
+    await page.getByRole("link", { name: "Back to Quiz" }).click();
     for (const name of ["Course", "Search", "Course"]) {
       await page.getByRole("link", { name, exact: true }).first().click();
       await expect(page.getByRole("heading", { level: 1 })).toContainText(name, { ignoreCase: true });
     }
     await expect(note).toBeVisible();
     await page.getByText("Your cards and reviews").click();
-    await expect.poll(() => answeredOf(page, "Reliability and availability")).toBe(1);
+    await expect.poll(() => answeredOf(page, "Availability in series and parallel")).toBe(1);
     await page.getByRole("link", { name: "Settings and backup" }).click();
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Export" }).click();

@@ -18,8 +18,8 @@ test("a wrong choice names its misconception and shows the right one", async ({ 
   await expect(choice(page, WRONG)).toContainText("You said");
   await expect(choice(page, RIGHT)).toContainText("✓ Answer");
   const note = card(page).locator(".misconception");
-  await expect(note.locator("p:not([hidden], .evidence)")).toHaveText([/^Common mistake: “.+”/, /^In fact: .{20,}/]);
-  await expect(note.locator("b, strong")).toHaveText(["Common mistake:", "In fact:"]);
+  await expect(note).toHaveText(/^A common mistake: “.+” In fact: .{20,}/);
+  await expect(note.locator("b, strong")).toHaveText(["A common mistake:", "In fact:"]);
   await expect(card(page)).toContainText("Availability is about doing the job");
   for (const button of await card(page).getByRole("list", { name: "Choices" }).getByRole("button").all()) {
     await expect(button).toBeDisabled();
@@ -37,19 +37,21 @@ test("a right choice is said to be right, by keyboard too", async ({ page }) => 
   await expect(entry(page, "All application servers are down")).toContainText("right once");
 });
 
-test("a card without choices is revealed and rated, and links to its evidence", async ({ page }) => {
+test("a card without choices is rated by its ticks, and links to its evidence", async ({ page }) => {
+  const { reveal, points, next, question } = cardPage(page);
   await open(page, REVEAL);
   await expect(card(page)).not.toContainText("Maintainability is a factor");
-  await card(page).getByRole("button", { name: "Reveal the answer" }).click();
-  await expect(card(page).locator("[data-announce]").filter({ hasText: "Maintainability is a factor" })).toBeVisible();
-  await card(page).getByRole("button", { name: "Again today" }).click();
-  await expect(card(page).getByRole("heading")).not.toContainText("A database never fails");
+  await reveal.click();
+  await expect(card(page)).toContainText("Maintainability is a factor");
+  await expect(card(page)).toContainText(/0 of \d points? Next review: today/);
+  await next.click();
+  await expect(question).not.toContainText("A database never fails");
   await page.goBack();
-  await expect(card(page).getByRole("button", { name: "Again" })).toHaveAttribute("aria-pressed", "true");
+  await expect(points.first()).not.toBeChecked();
   await expect(entry(page, "A database never fails")).toContainText("not yet known");
 
   await test.step("the evidence of a card opens the lab at the state that proves it", async () => {
-    await follow(page, card(page).getByRole("link", { name: "Open this run in the lab" }), /labs/);
+    await follow(page, card(page).getByRole("link", { name: /in the lab$/ }), /labs/);
     await lab(page).tabs.open("Settings");
     await expect(lab(page).text).toHaveValue("db down 2h/month");
     await lab(page).tabs.open("This run");
@@ -57,29 +59,44 @@ test("a card without choices is revealed and rated, and links to its evidence", 
     await expect(page.getByText("A database never fails")).toBeVisible();
     await page.getByRole("link", { name: "Back to the question" }).click();
     await expect(card(page)).toContainText("Maintainability is a factor");
-    await expect(card(page).getByRole("heading")).toContainText("A database never fails");
+    await expect(cardPage(page).question).toContainText("A database never fails");
   });
 });
 
-test("the cards go forward and back, by buttons and by the browser", async ({ page }) => {
+test("the browser goes back to an earlier card, also after a reload", async ({ page }) => {
   await open(page, "cards/reliability/");
-  const question = card(page).getByRole("heading");
-  const first = await question.textContent();
-  await expect(page.getByRole("button", { name: "Previous" })).toBeDisabled();
-  await page.getByRole("button", { name: "Skip this card" }).click();
-  await expect(question).not.toHaveText(first);
-  const second = await question.textContent();
-  await page.getByRole("button", { name: "Skip this card" }).click();
-  await expect(question).not.toHaveText(second);
-  await page.getByRole("button", { name: "Previous" }).click();
-  await expect(question).toHaveText(second);
+  const cards = cardPage(page);
+  const first = await cards.question.textContent();
+  await cards.pass();
+  await expect(cards.question).not.toHaveText(first);
+  const second = await cards.question.textContent();
+  await cards.pass();
+  await expect(cards.question).not.toHaveText(second);
   await page.goBack();
-  await page.goBack();
-  await expect(question).toHaveText(second);
+  await expect(cards.question).toHaveText(second);
   expect(parameter(page, "card")).toBeTruthy();
   await page.reload();
   await ready(page);
-  await expect(question).toHaveText(second);
+  await expect(cards.question).toHaveText(second);
+});
+
+test("the question and the main button stay in place, with or without a picture", async ({ page }) => {
+  await open(page, "cards/?cards=leaderless-back-with-old-data,quorum-half-and-half,explain-leaderless-replication");
+  const { question, next, button } = cardPage(page);
+  const corners = new Set();
+  const note = async (name, locator) => {
+    const { x, y, width } = await locator.boundingBox();
+    corners.add(name === "question" ? `${name} ${x} ${y}` : `${name} ${x + width} ${y}`);
+  };
+  for (const nth of [1, 2, 3]) {
+    await expect(card(page)).toHaveAccessibleName(`Card ${nth} of 3`);
+    await note("question", question);
+    await button(/^(I don’t know|Show the answer)$/).click();
+    await note("button", next);
+    await note("question", question);
+    await next.click();
+  }
+  expect(corners.size).toBe(2);
 });
 
 // Each next card is a new page to somebody who hears it: the reading starts at its question or above, every time.
@@ -90,11 +107,9 @@ test("every next card starts at its top with the focus in it", async ({ page }) 
   await expect(page.locator("[data-announce]").filter({ hasText: "there is no card no-such here" })).toBeVisible();
   await expect(card(page)).toHaveAccessibleName(/^Card 1 of/);
   for (const place of ["2 of", "3 of", "4 of"]) {
-    const next = page.getByRole("button", { name: "Skip this card" });
-    await next.scrollIntoViewIfNeeded();
-    await next.click();
+    await cardPage(page).pass();
     await expect(card(page)).toHaveAccessibleName(new RegExp(place));
-    await expect(card(page).getByRole("heading")).toBeInViewport();
+    await expect(cardPage(page).question).toBeInViewport();
     expect(await page.evaluate(() => document.activeElement.matches("h1, article, article *"))).toBe(true);
   }
 });
@@ -113,8 +128,8 @@ test("a card of another topic comes late, and its question gets the focus", asyn
   await question.click();
   await expect(page.getByText("Fetching this part")).toBeVisible();
   release();
-  await expect(card(page).getByRole("heading")).toContainText("A disk of a mirrored pair dies");
-  await expect(card(page).getByRole("heading")).toBeFocused();
+  await expect(cardPage(page).question).toContainText("A disk of a mirrored pair dies");
+  await expect(cardPage(page).question).toBeFocused();
 });
 
 test("a run waits for the answer, plays in place, and can be skipped", async ({ page }) => {
@@ -144,11 +159,11 @@ test("a run that would give the answer away appears only afterwards", async ({ p
   await expect(card(page)).not.toContainText("✓ Correct");
   await expect(entry(page, "N = 4, W = 2")).toContainText("not yet known");
 
-  await test.step("the round ends with its score, its terms, a retry and the next round", async () => {
+  await test.step("the round ends with its score, a missed card, a retry and the next round", async () => {
     await open(page, "cards/quorums/?card=quorum-half-and-half&page=summary");
-    await expect(page.getByRole("heading", { name: "0 of 10 correct" })).toBeVisible();
-    await expect(page.getByRole("listitem").filter({ hasText: "Quorum overlap" })).toBeVisible();
-    await expect(page.getByRole("button", { name: "Retry the 10 you missed or skipped" })).toBeVisible();
+    await expect(page.getByText("0 of 10 right, 9 not answered")).toBeVisible();
+    await expect(page.getByRole("listitem").filter({ hasText: "the two quorums need not overlap" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Try the other 10" })).toBeVisible();
     await page.getByRole("button", { name: "Next round" }).click();
     await expect(page.getByText(/1 of 7 · round 2 of 2/)).toBeVisible();
   });

@@ -1,4 +1,5 @@
 // Labs and cards at the width of a course page and on a slide. every-lab.spec.js walks each story at that width.
+import { cardPage } from "../pages/cards.js";
 import { labPage, openLab, sliderOf } from "../pages/lab.js";
 import { open, STILL } from "../support/faultline.js";
 import { expect, frameOf, listenToElements, test } from "../support/host.js";
@@ -104,11 +105,11 @@ test.describe("without motion", () => {
   test("`cards` chooses a handful from several topics", async ({ page }) => {
     await open(page, `cards/?embed=1&cards=number-parallel,${RUN_CARD}`);
     await expect(page.getByText("1 of 2", { exact: true })).toBeVisible();
-    await page.getByRole("button", { name: "Skip this card" }).click();
+    await cardPage(page).pass();
     await expect(page.getByText("2 of 2")).toBeVisible();
     await page.getByRole("button", { name: "The old 1" }).click();
     await page.getByRole("button", { name: "Finish" }).click();
-    await expect(page.getByRole("heading", { name: "1 of 2 correct" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "1 of 2 right" })).toBeVisible();
   });
 
   test("a locked scenario waits at its start", async ({ page }) => {

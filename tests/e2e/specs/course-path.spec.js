@@ -36,23 +36,27 @@ test("myths show no internal labels", async ({ page }) => {
   await expect(page.getByRole("main")).not.toContainText(/interview-qa|reliability-vs-performance/);
 });
 
-test("a finished story reads Story done, and Continue opens the unread lesson", async ({ page }) => {
-  await seedStorage(page, "faultline.activity", "faultline-activity,1\nstory,availability,,1764000110000\n");
+test("a finished story reads Story done, and Continue opens the same step on Course, on Quiz and on the home page", async ({ page }) => {
+  await seedStorage(page, "faultline.activity", "faultline-activity,1\nstory,quorum,,1764000110000\nstory,availability,,1764000110000\n");
   await open(page, "course/");
   await expect(page.getByRole("link", { name: /Availability in series.*Story done$/ })).toBeVisible();
-  await follow(page, page.getByRole("link", { name: /^Continue: / }), "**/topics/reliability/");
+  for (const path of ["course/", "quiz/", ""]) {
+    await open(page, path);
+    await expect(page.getByRole("link", { name: /^Continue/ })).toHaveAttribute("href", /labs\/cap\//);
+  }
 });
 
-test("a core story leads through five cards to the next core lab", async ({ page }) => {
+test("a core story leads through five cards to the same Continue as Quiz has", async ({ page }) => {
   const lab = await openLab(page, "quorum");
   await lab.story.openEveryStep();
   await follow(page, page.getByRole("link", { name: "Try five cards" }), /cards\/quorums\/\?round=quorum$/);
-  const { button } = cardPage(page);
   for (const nth of [1, 2, 3, 4, 5]) {
     await expect(page.locator(".set-header .card-place")).toHaveText(`${nth} of 5`);
-    await button("I don’t know").click();
-    await button(nth < 5 ? "Next card" : "Finish").click();
+    await cardPage(page).pass();
   }
-  await expect(page.getByRole("heading", { name: "0 of 5 correct" })).toBeVisible();
-  await follow(page, page.getByRole("link", { name: "Next: CAP" }), "**/labs/cap/**");
+  await expect(page.getByText("0 of 5 right")).toBeVisible();
+  const onward = page.getByRole("link", { name: /^Continue/ });
+  await expect(onward).toHaveText("Continue with ten cards");
+  await page.getByRole("link", { name: "Stop here" }).click();
+  await expect(page.getByRole("region", { name: "Next" }).getByRole("link")).toHaveText("Continue with ten cards");
 });

@@ -415,7 +415,7 @@ test.describe("the shell", () => {
     await expect(page.getByText("“Another topic” is not part of this package.")).toBeVisible();
     await link("Here").click();
     await link("Script").click();
-    await expect(page).toHaveTitle("CAP and consistency · Faultline");
+    await expect(page).toHaveTitle("CAP theorem · Faultline");
     const paper = page.context().waitForEvent("page");
     await link("A paper").click();
     expect((await paper).url()).toBe("https://example.org/paper");
@@ -485,7 +485,7 @@ test.describe("with the pages of the site", () => {
     const steps = shell.getByRole("navigation", { name: "Steps" });
     await expect(steps.getByRole("button", { name: "Lab: CAP theorem (seen)" })).toBeVisible({ timeout: 15_000 });
     await steps.getByRole("button", { name: "Read" }).click();
-    await expect(inside.getByRole("heading", { level: 1, name: "CAP and consistency" })).toBeVisible();
+    await expect(inside.getByRole("heading", { level: 1, name: "CAP theorem" })).toBeVisible();
     await expect(steps.getByRole("button", { name: "Read (seen)" })).toBeVisible({ timeout: 15_000 });
     await expect(inside.getByRole("navigation", { name: "Main" })).toBeHidden();
 
@@ -505,10 +505,10 @@ test.describe("with the pages of the site", () => {
       await shell.getByRole("button", { name: "Next", exact: true }).click();
       await expect(shell.getByText(`Card ${at + 1} of ${cards.length} · not answered`)).toBeVisible();
     }
-    await inside.getByRole("button", { name: "Reveal the answer" }).click();
+    await inside.getByRole("button", { name: "Show the answer" }).click();
     // The course keeps the answers, and asks no card again on a day.
     await expect(inside.getByText(/^(\d+ of \d+|in \d+ days)$/).filter({ visible: true })).toHaveCount(0);
-    await inside.getByRole("button", { name: /Again/ }).click();
+    await inside.getByRole("button", { name: "Done" }).click();
     await expect(shell.getByText(`1 of ${cards.length} known · 2 of ${cards.length} answered`)).toBeVisible();
     const told = await interactions(page, "scorm12");
     expect(told.map(({ id, student_response: given, result }) => [id, given, result])).toEqual([
@@ -525,7 +525,7 @@ test.describe("with the pages of the site", () => {
     // What stands before the program does hears no click.
     await expect(inside.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 15_000 });
     await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
-    await inside.getByRole("link", { name: "Open this run in the lab" }).click();
+    await inside.getByRole("link", { name: /in the lab$/ }).click();
     await expect(page.getByRole("button", { name: "Lab: CAP theorem (seen)" })).toHaveAttribute("aria-current", "step");
     await expect(page.locator("main iframe")).toHaveAttribute("src", /labs\/cap\/index\.html\?side=cp&.*embed=1/);
   });

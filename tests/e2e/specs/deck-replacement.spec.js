@@ -1,5 +1,6 @@
 // @ts-check
 // A deck that is pasted or opened again: its cards keep their ids, and the page asks about those that are in doubt.
+import { notesPage, textFile } from "../pages/notes.js";
 import { expect, open, test } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
 
@@ -14,15 +15,13 @@ const WEEK_1 = [TIMEOUT, MAJORITY, LEASE, CLOCKS];
 const REWORDED_TIMEOUT = ["A request got no reply in time. What follows?", ...TIMEOUT.slice(1)];
 
 /**
- * Pastes rows as a spreadsheet copies them.
+ * Adds rows as a spreadsheet saves them.
  * @param {Page} page
  * @param {string[][]} rows
  */
-async function paste(page, rows, name = "Week 1") {
+async function give(page, rows) {
   const table = [["question", "answer", "wrong 1"], ...rows].map((row) => row.join("\t")).join("\n");
-  await page.getByLabel("Or paste cards").evaluate((field, table) => Object.assign(field, { value: table }), table);
-  await page.getByLabel("Name of the deck").fill(name);
-  await page.getByRole("button", { name: "Add the deck" }).click();
+  await notesPage(page).addFile(textFile("Week 1.tsv", table));
 }
 
 /**
@@ -39,8 +38,8 @@ function storedIds(page) {
  */
 async function startWith(page, rows = WEEK_1) {
   await open(page, "deck/");
-  await paste(page, rows);
-  await expect(page.getByText(`“Week 1” opened: ${rows.length} cards.`)).toBeVisible();
+  await give(page, rows);
+  await expect(page.getByText(`“Week 1” added: ${rows.length} cards.`)).toBeVisible();
   return storedIds(page);
 }
 
@@ -56,7 +55,7 @@ const replace = (page) => page.getByRole("button", { name: "Replace it" }).click
 test("cards in doubt are shown beside the old ones, and the deck waits for the answers @phone", async ({ page }) => {
   const [timeout, majority, lease] = await startWith(page);
   const sibling = ["With N = 5, is one crash survived?", "Yes", "No"];
-  await paste(page, [["Why do leases eventually expire?", ...LEASE.slice(1)], REWORDED_TIMEOUT, sibling]);
+  await give(page, [["Why do leases eventually expire?", ...LEASE.slice(1)], REWORDED_TIMEOUT, sibling]);
   await expect(page.getByText("1 card keeps its progress, 0 are new, 1 is removed and 2 are in doubt.")).toBeVisible();
   await expect(comparison(page, 2)).toContainText(TIMEOUT[0]);
   await expect(comparison(page, 2)).toContainText(REWORDED_TIMEOUT[0]);
@@ -80,7 +79,7 @@ test("cards in doubt are shown beside the old ones, and the deck waits for the a
 
 test("a card without a match can be linked to any old card that would go", async ({ page }) => {
   const [timeout, ...others] = await startWith(page);
-  await paste(page, [MAJORITY, LEASE, CLOCKS, ["Silence follows your write. Now?", "Retry safely", "Give up"]]);
+  await give(page, [MAJORITY, LEASE, CLOCKS, ["Silence follows your write. Now?", "Retry safely", "Give up"]]);
   await expect(page.getByText("3 cards keep their progress, 1 is new and 1 is removed.")).toBeVisible();
 
   await page.getByText("Cards without a match (1)").click();
@@ -97,7 +96,7 @@ test("the deck is recognised in a file with another name and its columns in anot
   const ids = await startWith(page);
   const rows = [["question", "answer", "wrong 1"], REWORDED_TIMEOUT, MAJORITY, LEASE, CLOCKS];
   const buffer = Buffer.from(rows.map((row) => `"${[...row].reverse().join('","')}"`).join("\n"));
-  await page.getByLabel("Open a file").setInputFiles({ name: "Sheet1 (2).csv", mimeType: "text/csv", buffer });
+  await notesPage(page).addFile({ name: "Sheet1 (2).csv", mimeType: "text/csv", buffer });
   await expect(page.getByText("You already have a deck with many of these cards. “Week 1” is unchanged")).toBeVisible();
 
   await page.getByLabel("The same card").check();
@@ -110,9 +109,9 @@ test("the deck is recognised in a file with another name and its columns in anot
 test("answers are not carried over to another paste, or to a deck that another tab has changed", async ({ page, context }) => {
   await startWith(page);
   const isSame = page.getByLabel("The same card");
-  await paste(page, [REWORDED_TIMEOUT, MAJORITY, LEASE, CLOCKS]);
+  await give(page, [REWORDED_TIMEOUT, MAJORITY, LEASE, CLOCKS]);
   await isSame.check();
-  await paste(page, [MAJORITY, REWORDED_TIMEOUT, LEASE, CLOCKS]);
+  await give(page, [MAJORITY, REWORDED_TIMEOUT, LEASE, CLOCKS]);
   await expect(comparison(page, 2).getByLabel("The same card")).not.toBeChecked();
   await isSame.check();
 
@@ -126,7 +125,7 @@ test("answers are not carried over to another paste, or to a deck that another t
 test("2,000 cards in doubt are shown a page at a time, and can be answered at once", async ({ page }) => {
   const numbers = [...Array(2000).keys()];
   const ids = await startWith(page, numbers.map((n) => [`Does replica ${n} survive a crash?`, "Yes", "No"]));
-  await paste(page, numbers.map((n) => [`After a crash, is replica ${n} still there?`, "Yes", "No"]).reverse());
+  await give(page, numbers.map((n) => [`After a crash, is replica ${n} still there?`, "Yes", "No"]).reverse());
   await expect(page.getByText("2,000 are in doubt.")).toBeVisible({ timeout: 30_000 });
   await expect(page.getByRole("group", { name: /^Card \d+$/ })).toHaveCount(20);
 

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { cardPage } from "../pages/cards.js";
+import { notesPage, textFile } from "../pages/notes.js";
 import { saveCards } from "../pages/teach.js";
 import { expect, open, ready, test } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
@@ -28,16 +29,13 @@ answer = "x"
 
 const saved = (name) => fileURLToPath(new URL(`../../saved/${name}`, import.meta.url));
 
-const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
-
-async function give(page, name, text) {
-  await page.getByLabel("Open a file").setInputFiles(file(name, text));
-}
+const give = (page, name, text) => notesPage(page).addFile(textFile(name, text));
+const preview = (page, name, text) => notesPage(page).preview(textFile(name, text));
 
 async function openDeck(page) {
   await open(page, "deck/");
   await give(page, "week-3.toml", DECK);
-  await expect(page.getByText("“Week 3” opened: 2 cards. There is one problem, listed below.")).toBeVisible();
+  await expect(page.getByText("“Week 3” added: 2 cards.")).toBeVisible();
 }
 
 test("a TOML file is imported with its error located, and its cards reach exams and exports", async ({ page }) => {
@@ -45,14 +43,14 @@ test("a TOML file is imported with its error located, and its cards reach exams 
   await open(page, "deck/");
   page.on("request", (request) => requests.push(request.method()));
   await give(page, "week-3.toml", DECK);
-  const fault = page.getByRole("row", { name: /^Line 16, column \d+/ });
+  const fault = notesPage(page).skipped.filter({ hasText: "Line 16:" });
   await expect(fault).toContainText("a text goes in quotes on one line");
   await expect(page.getByRole("region", { name: "Week 3" })).toContainText("2 cards");
   expect(requests.filter((method) => method !== "GET")).toEqual([]);
 
   await test.step("its cards are asked in an exam and taken along by teachers", async () => {
     await open(page, "exam/?n=5&topics=own-week-3");
-    await expect(page.getByText("1 question, 20 minutes")).toBeVisible();
+    await expect(page.getByText("2 questions in 20 minutes")).toBeVisible();
     await expect(page.getByText("No more questions are available.")).toBeVisible();
     await page.getByRole("button", { name: "Begin" }).click();
     await expect(page.getByRole("heading", { name: "What does a time-out tell?" })).toBeVisible();
@@ -69,8 +67,7 @@ test("its cards are studied, and what is known of them survives a new file", asy
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Today’s cards: Week 3");
   await expect(page.getByRole("heading", { name: "Can two generals agree? <img src=x onerror=alert(1)>" })).toBeVisible();
   await expect(page.locator(".prompt em")).toHaveText("two");
-  await page.getByRole("button", { name: "Reveal the answer" }).click();
-  await page.getByRole("button", { name: /^Good/ }).click();
+  await cardPage(page).recall();
   await page.getByRole("button", { name: "That it failed." }).click();
   await expect(page.getByText("The answer may be lost.")).toBeVisible();
   expect(await page.evaluate(() => localStorage.getItem("faultline.progress"))).toMatch(/own-week-3--timeout,\d+,again,choice/);
@@ -87,7 +84,7 @@ test("its cards are studied, and what is known of them survives a new file", asy
 test("CSV files and pasted cells are imported, exported, replaced and removed", async ({ page }) => {
   await open(page, "deck/");
   await give(page, "Quiz 1.csv", "question;answer;wrong 1\nIs it?;Yes;No\n;no question;\n");
-  await expect(page.getByText("“Quiz 1” opened: 1 card.")).toBeVisible();
+  await expect(page.getByText("“Quiz 1” added: 1 card.")).toBeVisible();
   const deck = page.getByRole("region", { name: "Quiz 1" });
   for (const [name, ending] of [["TOML", "toml"], ["CSV", "csv"]]) {
     const download = page.waitForEvent("download");
@@ -100,7 +97,7 @@ test("CSV files and pasted cells are imported, exported, replaced and removed", 
   }
   await deck.getByRole("button", { name: "Remove" }).click();
   await deck.getByRole("button", { name: "Yes, remove it" }).click();
-  await expect(page.getByText("You have no decks in this browser yet.")).toBeVisible();
+  await expect(deck).toHaveCount(0);
 
   await test.step("a word that is mended, or an accent that a Mac writes apart, makes no card new", async () => {
     const table = "question,answer,wrong 1\nWas heißt das für Ben?,Er wartet,Er liest\nWarum?,Darum,Nie\n";
@@ -124,40 +121,41 @@ test("CSV files and pasted cells are imported, exported, replaced and removed", 
   });
 
   await test.step("cells copied from a spreadsheet are pasted as a deck, and a text with a fault stays to be mended", async () => {
-    const text = page.getByLabel("Or paste cards");
+    const { text, add, skipped } = notesPage(page);
     await text.fill("question\tanswer\nIs it?\tYes\nWhy?\t");
-    await page.getByLabel("Name of the deck").fill("Chapter 2.1");
-    await page.getByRole("button", { name: "Add the deck" }).click();
-    await expect(page.getByText("“Chapter 2.1” opened: 1 card. There is one problem, listed below.")).toBeVisible();
-    await expect(page.getByRole("row", { name: /^Line 3, column 1/ })).toContainText("this question has no answer; add one");
+    await add.click();
+    await expect(page.getByText("“My notes” added: 1 card.")).toBeVisible();
+    await expect(skipped).toHaveText([/^Line 3: this question has no answer; add one/]);
     await text.fill("question\tanswer\nIs it?\tYes\nWhy?\tSo");
-    await page.getByRole("button", { name: "Add the deck" }).click();
+    await add.click();
     await page.getByRole("button", { name: "Replace it" }).click();
-    await expect(page.getByRole("region", { name: "Chapter 2.1" })).toContainText("2 cards");
+    await expect(page.getByRole("region", { name: "My notes" })).toContainText("2 cards");
     await expect(text).toHaveValue("");
   });
 });
 
 test("workbooks and the templates are imported", async ({ page }) => {
   await open(page, "deck/");
-  await page.getByLabel("Open a file").setInputFiles(saved("quiz.xlsx"));
-  await expect(page.getByText("“quiz” opened: 3 cards.")).toBeVisible();
+  await notesPage(page).addFile(saved("quiz.xlsx"));
+  await expect(page.getByText("“quiz” added: 3 cards.")).toBeVisible();
   const kept = await page.evaluate(() => localStorage.getItem("faultline.decks"));
   expect(kept).toContain(",How available is three nines?,99.9%,");
   expect(kept).toContain(',"Not with certainty,\nwhatever they send",');
   expect(kept).toContain(",TRUE,FALSE\n");
   // An archive that is no workbook.
-  await give(page, "other.xlsx", "PK\x03\x04 and nothing more");
+  await preview(page, "other.xlsx", "PK\x03\x04 and nothing more");
   await expect(page.getByText("other.xlsx was not opened. This is a workbook or another packed file.")).toBeVisible();
 
   await test.step("the cards of a workbook are found behind its notes, with numbers as they are", async () => {
-    await page.getByLabel("Open a file").setInputFiles(saved("sheets.xlsx"));
-    await expect(page.getByText("“sheets” opened: 2 cards.")).toBeVisible();
+    await notesPage(page).preview(saved("sheets.xlsx"));
     await expect(page.getByText("Sheets without a column question were left out: “Read me”.")).toBeVisible();
+    await notesPage(page).add.click();
+    await expect(page.getByText("“sheets” added: 2 cards.")).toBeVisible();
     expect(await page.evaluate(() => localStorage.getItem("faultline.decks"))).toContain("on Friday?,12500,count");
   });
 
   await test.step("the templates open without a fault", async () => {
+    await page.getByText("Cards with choices, steps or numbers").click();
     for (const name of ["A template in TOML", "A template in CSV", "Save them as TOML"]) {
       const download = page.waitForEvent("download");
       await page.getByRole("button", { name }).click();
@@ -165,28 +163,28 @@ test("workbooks and the templates are imported", async ({ page }) => {
       await give(page, saved.suggestedFilename(), readFileSync(await saved.path(), "utf8"));
       // The CSV template has cards of the TOML template.
       if (name.endsWith("CSV")) await page.getByRole("button", { name: "Keep both" }).click();
-      await expect(page.getByText(/(opened|replaced, with what you know of its cards): \d+ cards\.$/)).toBeVisible();
+      await expect(page.getByText(/(added|replaced, with what you know of its cards): \d+ cards\.$/)).toBeVisible();
     }
   });
 });
 
 test("a superscript in a workbook stays one", async ({ page }) => {
   await open(page, "deck/");
-  await page.getByLabel("Open a file").setInputFiles(fileURLToPath(new URL("../../samples/superscript.xlsx", import.meta.url)));
-  await expect(page.getByText("“superscript” opened: 1 card.")).toBeVisible();
+  await notesPage(page).addFile(fileURLToPath(new URL("../../samples/superscript.xlsx", import.meta.url)));
+  await expect(page.getByText("“superscript” added: 1 card.")).toBeVisible();
   expect(await page.evaluate(() => localStorage.getItem("faultline.decks"))).toContain("ring?,2³²\n");
 });
 
 test("a file in a legacy encoding is refused with the fix", async ({ page }) => {
   await open(page, "deck/");
-  await give(page, "de.csv", Buffer.from("question,answer\nVerfügbar?,Ja\n", "latin1"));
+  await preview(page, "de.csv", Buffer.from("question,answer\nVerfügbar?,Ja\n", "latin1"));
   await expect(page.getByText(/^de\.csv was not opened\..*“CSV UTF-8”/)).toBeVisible();
 });
 
 test("a card with a problem keeps its old version when its deck is replaced", async ({ page }) => {
   await open(page, "deck/");
   await give(page, "quiz.csv", "question,answer\nWho leads?,Ana\nWhy?,Because\n");
-  await expect(page.getByText("“quiz” opened: 2 cards.")).toBeVisible();
+  await expect(page.getByText("“quiz” added: 2 cards.")).toBeVisible();
   await give(page, "quiz.csv", "question,answer\nWho leads?,Ben\nWhy?,\n");
   await page.getByRole("button", { name: "Replace it" }).click();
   await expect(page.getByText("2 cards keep their progress, 0 are new and 0 are removed.")).toBeVisible();

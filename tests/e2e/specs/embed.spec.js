@@ -51,7 +51,7 @@ test("a page of another origin shows three frames, each as it was asked for", as
   const card = await frameOf(page, "#b");
   await expect(card.locator("html")).toHaveAttribute("data-theme", "dark");
   await expect(card.getByRole("article")).toHaveCount(1);
-  await expect(card.getByRole("button", { name: /^(Next|Skip this) card$/ })).toHaveCount(0);
+  await expect(card.getByRole("button", { name: "Next card" })).toHaveCount(0);
 
   await page.locator("#c").scrollIntoViewIfNeeded();
   const goal = await frameOf(page, "#c");

@@ -1,6 +1,7 @@
 // Exams: the same questions for everybody with the link, a clock that goes on, answers that survive, a report.
 import { readFileSync } from "node:fs";
 import { examPage } from "../pages/exam.js";
+import { quizPage } from "../pages/quiz.js";
 import { expect, open, ready, seedStorage, test } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 
@@ -8,7 +9,7 @@ const LINK = "exam/?seed=7&n=4&minutes=10&topics=cap,quorums";
 const KEY = "faultline.exam";
 
 const question = (page) => page.getByRole("article", { name: /^Question/ });
-const prompt = (page) => question(page).getByRole("heading");
+const prompt = (page) => examPage(page).prompt;
 
 async function begin(page, link = LINK) {
   await open(page, link);
@@ -34,7 +35,7 @@ async function paper(page) {
   const questions = [];
   for (let at = 0; at < 4; at += 1) {
     await expect(question(page)).toHaveAccessibleName(new RegExp(`^Question ${at + 1} of `));
-    questions.push(await question(page).locator(".card-text").innerText());
+    questions.push(await question(page).locator(".card-front").innerText());
     if (at < 3) await next(page);
   }
   return questions;
@@ -74,7 +75,7 @@ test("a visit without a seed has an exam of its own, whose link asks the same of
 
 test("the page before an exam describes what its link sets", async ({ page }) => {
   await open(page, `${LINK}&colour=red`);
-  await expect(page.getByText("4 questions, 10 minutes")).toBeVisible();
+  await expect(page.getByText("4 questions in 10 minutes")).toBeVisible();
   await expect(page.getByText(/^Topics: .+; .+\.$/)).toBeVisible();
   await expect(page.getByText("colour: this page has no such setting")).toBeVisible();
   await page.locator("summary", { hasText: "For teachers" }).click();
@@ -130,7 +131,7 @@ test("nothing is marked before the end, and neither a reload nor another link lo
     await open(page, "exam/?seed=8&n=4");
     await expect(page.getByRole("link", { name: "Continue that exam" })).toBeVisible();
     await open(page, "quiz/");
-    await page.getByRole("link", { name: "Continue exam" }).click();
+    await quizPage(page).onward.click();
     await expect(examPage(page).answered).toHaveCount(1);
   });
 });
@@ -191,7 +192,7 @@ test("what stands in a field when the time is up counts", async ({ page }) => {
   await expect(examPage(page).unanswered).toHaveCount(19);
 });
 
-test("handing in points out an answer that cannot be read, and the quiz then offers the result", async ({ page }) => {
+test("handing in points out an answer that cannot be read, and the exam page then offers the result", async ({ page }) => {
   await begin(page, "exam/?seed=7&n=20&minutes=5&topics=reliability");
   const field = question(page).getByRole("textbox");
   let at = 1;
@@ -201,10 +202,10 @@ test("handing in points out an answer that cannot be read, and the quiz then off
   await expect(page.getByRole("dialog")).toContainText(`Check the number or its unit in question ${at}.`);
   await page.getByRole("dialog").getByRole("button", { name: "Hand in" }).click();
   await page.getByRole("link", { name: "Back to Quiz" }).click();
-  const lastResult = page.getByRole("option", { name: "Last result" });
-  await page.getByRole("combobox").filter({ has: lastResult }).selectOption("Last result");
-  await page.getByRole("link", { name: /^Open/ }).click();
-  await expect(examPage(page).score).toHaveText("0 of 20 correct");
+  await page.getByRole("link", { name: "Mock exam" }).click();
+  await page.getByText("Your exams and homework").click();
+  await page.getByRole("link", { name: "Last result" }).click();
+  await expect(examPage(page).score).toHaveText("0 of 20 marks");
 });
 
 test("a damaged or later text is no exam, and the page says how to begin", async ({ page }) => {
@@ -217,61 +218,91 @@ test("a damaged or later text is no exam, and the page says how to begin", async
   }
 });
 
-test("the Quiz page sets an exam's topics, length and kind", async ({ page }) => {
+test("a mock exam has the student's topics and the length that they choose", async ({ page }) => {
   await open(page, "quiz/");
-  await page.getByRole("checkbox", { name: /^CAP/ }).uncheck();
-  await page.getByRole("combobox", { name: "Which exam" }).selectOption("Custom exam");
-  await page.getByRole("combobox", { name: "Questions" }).selectOption("5");
-  await page.getByRole("combobox", { name: "Time" }).selectOption("15");
-  await page.getByRole("combobox", { name: "Kind" }).selectOption("Only predictions");
-  await page.getByRole("link", { name: "Start exam" }).click();
-  await expect(page.getByText("5 predictions, 15 minutes")).toBeVisible();
+  await quizPage(page).chooseTopics(["Leaderless replication and quorums", "Availability in series and parallel"]);
+  await page.getByRole("link", { name: "Mock exam" }).click();
+  await expect(page.getByText("Topics: Leaderless replication and quorums; Availability in series and parallel.")).toBeVisible();
+  await page.getByRole("combobox", { name: "Length" }).selectOption("40 minutes");
+  await expect(page.getByText("16 questions in 40 minutes")).toBeVisible();
   await page.getByRole("button", { name: "Begin" }).click();
-  await expect(page).toHaveURL(/seed=\d+&n=5&minutes=15&topics=reliability,quorums&kinds=predict.*&questions=/);
-  await open(page, "exam/");
-  await expect(page.getByText("Topics: Reliability and availability; Leaderless replication and quorums.")).toBeVisible();
+  await expect(page).toHaveURL(/seed=\d+&n=16&minutes=40&topics=reliability,quorums&.*questions=.*&written=/);
+  await open(page, "exam/?n=5&minutes=15&kinds=predict");
+  await expect(page.getByText("5 predictions in 15 minutes")).toBeVisible();
+});
+
+test("written answers survive a reload and a backup, and are marked apart from the others", async ({ page, browser, baseURL }) => {
+  const exam = examPage(page);
+  const text = "Two lines,\nand 100 % <b>mine</b>";
+  await begin(page, "exam/?n=8&topics=quorums");
+  await exam.goTo("8");
+  await expect(question(page).getByRole("checkbox")).toHaveCount(0);
+  await question(page).getByRole("textbox").fill(text);
+  await page.reload();
+  await expect(question(page).getByRole("textbox")).toHaveValue(text);
+  const link = page.url();
+  await handIn(page);
+
+  await expect(page.getByRole("heading", { name: "Mark your answers" })).toBeVisible();
+  await expectNoViolations(page);
+  await page.getByRole("checkbox").first().check();
+  await page.getByRole("button", { name: "See the result" }).click();
+  await expect(exam.ownScore).toHaveText(/^1 of \d+ marks$/);
+  await expect(exam.score).toHaveText(/^0 of \d+ marks$/);
+
+  await open(page, "quiz/?show=settings");
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Export" }).click();
+  const other = await (await browser.newContext({ baseURL })).newPage();
+  await open(other, "quiz/?show=settings");
+  await other.getByLabel("Import").setInputFiles(await (await download).path());
+  await expect.poll(() => other.evaluate((key) => localStorage.getItem(key), KEY)).toContain("written,");
+  await open(other, link);
+  await expect(examPage(other).ownScore).toHaveText(/^1 of/);
+  await other.getByRole("button", { name: /^Review question 8/ }).click();
+  await expect(other.getByRole("region", { name: "You wrote" })).toHaveText(text);
+  await other.context().close();
 });
 
 test("an exam from the Quiz page ends with Hand in, and its mistakes are revised one by one @phone-only", async ({ page }) => {
   const { score, numbers } = examPage(page);
   await open(page, "quiz/");
-  await page.getByRole("link", { name: "Start exam" }).click();
-  await expect(page.getByText("Topics: Reliability and availability; Leaderless replication and quorums; CAP")).toBeVisible();
+  await page.getByRole("link", { name: "Mock exam" }).click();
+  await expect(page.getByText("Topics: Leaderless replication and quorums; CAP theorem; Availability")).toBeVisible();
   await page.getByRole("button", { name: "Begin" }).click();
   await expect(question(page).getByRole("link")).toHaveCount(0);
-  await numbers.getByRole("button", { name: /^Question 6/ }).last().click();
+  await numbers.getByRole("button", { name: /^Question 8/ }).last().click();
   const labels = await numbers.getByRole("button").allTextContents();
-  // The seed is random, and a new student gets two problems of the first level.
-  expect(labels.join(" ")).toMatch(/^1 2 3 4 5a 5b( 5c)? 6a 6b( 6c)?$/);
+  // The seed is random, and a new student gets one or two problems of the first level.
+  expect(labels.join(" ")).toMatch(/^1 2 3 (4|4a 4b( 4c)?) 5a 5b( 5c)? 6 7 8$/);
+  const marked = labels.slice(0, -3);
   await question(page).getByRole("button", { name: "Hand in" }).click();
   const dialog = page.getByRole("dialog", { name: "Hand in now?" });
   await expect(dialog).toContainText(`You have not answered questions ${labels.join(", ")}.`);
   await dialog.getByRole("button", { name: "Keep working" }).click();
   await expect(dialog).toBeHidden();
   await handIn(page);
-  await expect(score).toHaveText(`0 of ${labels.length} marks`);
+  await expect(score).toHaveText(`0 of ${marked.length} marks`);
   await expect(page.getByRole("link", { name: "Retry the missed cards" })).toHaveAttribute("href", /cards\/\?/);
   await page.getByRole("button", { name: "Review my mistakes" }).click();
-  for (const label of labels.slice(0, -1)) {
-    await expect(question(page)).toHaveAccessibleName(`Question ${label} of 6`);
+  for (const label of marked.slice(0, -1)) {
+    await expect(question(page)).toHaveAccessibleName(`Question ${label} of 8`);
     await expect(question(page).getByText("You gave no answer")).toBeVisible();
     await page.getByRole("button", { name: "Next mistake" }).click();
   }
   await page.reload();
-  await expect(question(page)).toHaveAccessibleName(`Question ${labels.at(-1)} of 6`);
+  await expect(question(page)).toHaveAccessibleName(`Question ${marked.at(-1)} of 8`);
   await page.getByRole("button", { name: "Back to the result" }).click();
   await page.getByRole("button", { name: "Take another exam" }).click();
   await page.getByRole("link", { name: "See that result" }).click();
-  await expect(score).toHaveText(`0 of ${labels.length} marks`);
+  await expect(score).toHaveText(`0 of ${marked.length} marks`);
 });
 
 test("a problem is marked part by part, shows its working, and returns in the revision plan", async ({ page }) => {
   const exam = examPage(page);
-  await open(page, "quiz/?plan=1");
-  await page.getByLabel("Date of the exam").fill(new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10));
-  await page.getByRole("button", { name: "Save the plan" }).click();
-  const plan = page.getByRole("region", { name: "Your plan for today" });
-  await expect(plan.getByRole("link")).toHaveText([/^Answer \d+ cards/, /^Solve a problem/, "Later: sit a mock exam"]);
+  await open(page, "quiz/");
+  await quizPage(page).plan(new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10));
+  await expect(page.locator(".week-day.today li")).toHaveText([/^Story/, /^\d+ cards/, /^Problem/]);
 
   // The plan asks again only for problems at the student's level, so they have solved the story's.
   await page.evaluate(() => {
@@ -294,7 +325,7 @@ test("a problem is marked part by part, shows its working, and returns in the re
   await expect(question(page)).toContainText(/A write needs \d/);
 
   await open(page, "quiz/");
-  await plan.getByRole("link", { name: "Try again: During a partition" }).click();
+  await page.getByRole("link", { name: "Problems" }).click();
   await expect(page.getByRole("region", { name: "The problem" })).toContainText("partitioned as shown");
 });
 
@@ -302,9 +333,9 @@ test("a result from an earlier release opens with its answers and marks", async 
   const saved = readFileSync(new URL("../../saved/exam-1-handed-in.txt", import.meta.url), "utf8");
   await seedStorage(page, KEY, saved);
   await open(page, "exam/?seed=8&n=10&minutes=5&topics=cap,quorums");
-  await expect(examPage(page).score).toHaveText("3 of 10 correct");
+  await expect(examPage(page).score).toHaveText("3 of 10 marks");
   await expect(examPage(page).unanswered).toHaveCount(2);
-  await page.getByRole("button", { name: "Review question 1", exact: true }).click();
+  await page.getByRole("button", { name: /^Review question 1 / }).click();
   await expect(prompt(page)).toContainText("N = 4, W = 2");
   await expect(question(page)).toContainText("✓ Correct");
 });

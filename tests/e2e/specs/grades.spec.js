@@ -49,7 +49,7 @@ for (const standard of Object.keys(VERSIONS)) {
   });
 
   test(`${standard}: a student who finishes a topic below the pass mark can improve`, async ({ page, download }) => {
-    const unpacked = await download("CAP and consistency", NAMES[standard]);
+    const unpacked = await download("CAP theorem", NAMES[standard]);
     const moodle = moodleActivity(page, unpacked, standard);
     const cards = cardsOf(courseOf(unpacked, "cap"));
     await withoutSite(page);
@@ -69,7 +69,7 @@ for (const standard of Object.keys(VERSIONS)) {
   });
 
   test(`${standard}: Preview completes nothing, and the next visit counts`, async ({ page, download }) => {
-    const unpacked = await download("CAP and consistency", NAMES[standard]);
+    const unpacked = await download("CAP theorem", NAMES[standard]);
     const moodle = moodleActivity(page, unpacked, standard);
     const cards = cardsOf(courseOf(unpacked, "cap"));
     const answerAll = async (shell) => {

@@ -18,8 +18,8 @@ test("each core feature is one press from the home page", async ({ page }) => {
 test("the course is a numbered path, and a lesson's Next leads to its cards", async ({ page }) => {
   await open(page, "");
   await follow(page, navLink(page, "Course"), "**/course/");
-  const topic = courseTopic(page, "CAP and consistency");
-  await expect(topic).toHaveText(/^9/);
+  const topic = courseTopic(page, "CAP theorem");
+  await expect(topic).toHaveText(/^2/);
   await follow(page, topic.getByRole("link", { name: "Lesson" }), "**/topics/cap/");
   await follow(page, page.getByRole("link", { name: "Next: 20 quiz cards" }), "**/cards/cap/");
 });

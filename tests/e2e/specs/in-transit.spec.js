@@ -4,6 +4,7 @@ import { examPage } from "../pages/exam.js";
 import { labPage } from "../pages/lab.js";
 import { openHandout } from "../pages/teach.js";
 import { open, STILL } from "../support/faultline.js";
+import { notesPage } from "../pages/notes.js";
 import { expect, test } from "../support/host.js";
 import { sample } from "../support/samples.js";
 
@@ -85,8 +86,8 @@ test("a link that some programs would cut off has a warning", async ({ page }) =
 test("a card with two paragraphs, a form's table and a Moodle submission all reach the class results", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "deck/");
-  await page.getByLabel("Open a file").setInputFiles(sample("deck-two-paragraphs.csv"));
-  await expect(page.getByText("opened: 2 cards")).toBeVisible();
+  await notesPage(page).addFile(sample("deck-two-paragraphs.csv"));
+  await expect(page.getByText("added: 2 cards")).toBeVisible();
   await open(page, "exam/?seed=1&n=2&topics=own-deck-two-paragraphs");
   await page.getByRole("button", { name: "Begin" }).click();
   await examPage(page).handIn();

@@ -62,10 +62,10 @@ test("a quiz link covers the course so far, and leaves a lecturer's own course a
   const quiz = await openHandout(page, "Quiz");
   await quiz.getByRole("combobox", { name: "Up to and including" }).selectOption("reliability");
   const link = await linkOf(page, "Quiz", "Quiz link");
-  await page.getByRole("button", { name: "Remove: Reliability and availability" }).dblclick({ delay: 100 });
+  await page.getByRole("button", { name: "Remove: Availability in series and parallel" }).dblclick({ delay: 100 });
   await expect(titles(page), "a double click removes one item").toHaveCount(3);
   await open(page, link);
-  await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Reliability and availability");
+  await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Availability in series and parallel");
   await open(page, "teachers/course/");
   await expect(titles(page)).toHaveCount(3);
 });
@@ -77,7 +77,7 @@ test("a quiz link holds no later item, and takes none from a student who has the
   const quiz = await linkOf(page, "Quiz", "Quiz link");
   const expectItemsAfterQuiz = async (/** @type {number} */ n) => {
     await open(page, quiz);
-    await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Reliability and availability");
+    await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Availability in series and parallel");
     await page.getByRole("link", { name: "Course", exact: true }).click();
     await expect(titles(page)).toHaveCount(n);
   };
@@ -275,7 +275,7 @@ test("a backup brings the course and its story to an empty browser", async ({ pa
   await page.getByLabel("Import").setInputFiles(path);
   await expect(page.getByText("1 deck, 1 course and 1 story added.")).toBeVisible();
   await open(page, "teachers/course/");
-  await expect(titles(page)).toHaveText(["Reliability and availability", /quorums$/, "Week 6: quorums", "Tutorial questions"]);
+  await expect(titles(page)).toHaveText(["Availability in series and parallel", /quorums$/, "Week 6: quorums", "Tutorial questions"]);
 });
 
 test("a few cards of the course go to Share as an embed", async ({ page }) => {

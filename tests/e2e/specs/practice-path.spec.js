@@ -1,5 +1,7 @@
 // Practice that leads from the story to the exam: levels, the plan's teaching, and paper.
+import { readFileSync } from "node:fs";
 import { labPage } from "../pages/lab.js";
+import { quizPage } from "../pages/quiz.js";
 import { expect, open, STILL, seedStorage, test } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 
@@ -12,11 +14,19 @@ const problemNumber = (page) => new URL(page.url()).searchParams.get("exam");
 
 const MISSED = ["leaderless-which-answer", "quorum-half-and-half", "number-smallest-quorum"];
 
-/** Saves wrong answers to three cards on quorums, given `minutesAgo`. */
-function missCards(page, minutesAgo) {
+/** Saves wrong answers to the cards, given `minutesAgo`. */
+function missCards(page, minutesAgo, cards = MISSED) {
   const at = Date.now() - minutesAgo * 60_000;
-  const lines = MISSED.map((card, nth) => `${card},${at + nth},again,choice,,0\n`);
+  const lines = cards.map((card, nth) => `${card},${at + nth},again,choice,,0\n`);
   return seedStorage(page, "faultline.progress", `faultline-progress,2\ncard,at,rating,how,misconception,zone\n${lines.join("")}`);
+}
+
+/** Reads the id and the prompt of each topic's cards from the content. */
+function cardsByTopic() {
+  const read = (path) => readFileSync(new URL(`../../../content/${path}`, import.meta.url), "utf8");
+  const cardsOf = (topic) => [...read(`${topic}/cards.toml`).matchAll(/^id = "(?<id>.+?)"$.+?^prompt = (?<prompt>.+?)$/gms)];
+  const topics = [...read("topics.toml").matchAll(/^id = "(.+)"/gm)].map(([, id]) => id);
+  return Object.fromEntries(topics.map((topic) => [topic, cardsOf(topic).map((match) => match.groups)]));
 }
 
 async function answer(page, number) {
@@ -62,37 +72,38 @@ test("a mock exam leaves out the cards that were just seen, and its link lists i
   await button(page, "Begin").click();
   await expect(page).toHaveURL(/questions=/);
   const questions = new URL(page.url()).searchParams.get("questions").split(",");
-  expect(questions).toHaveLength(6);
+  expect(questions).toHaveLength(4);
   expect(questions.filter((id) => MISSED.includes(id))).toEqual([]);
 });
 
 test("after several misses, the plan puts the story before more cards", async ({ page }) => {
   await missCards(page, 60);
-  await open(page, "quiz/?plan=1");
-  const plan = page.getByRole("dialog", { name: "Plan my revision" });
-  await expect(plan.getByRole("checkbox", { name: /^Leaderless/ })).toBeChecked();
-  await plan.getByLabel("Date of the exam").fill(new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10));
-  await button(page, "Save the plan").click();
-
-  const tasks = page.getByRole("region", { name: "Your plan for today" }).getByRole("link");
-  await expect(tasks.first()).toBeInViewport();
-  await expect(tasks.first()).toHaveText(/^Play the story: Quorums/);
-  for (const name of [/^Play the story/, /^Solve a problem/]) {
-    await tasks.filter({ hasText: name }).click();
-    await page.getByRole("link", { name: "Go on with today’s plan" }).click();
-  }
+  const quiz = quizPage(page);
+  await open(page, "quiz/");
+  await expect(quiz.next).toContainText("You missed 3 of your last 3 questions on this topic.");
+  await quiz.onward.click();
+  await expect(page).toHaveURL(/labs\/quorum\//);
+  await page.getByRole("link", { name: "Continue with your plan" }).click();
   await expect(page).toHaveURL(/quiz\/$/);
 });
 
-test("the core topics' revision sheet starts with own mistakes, and fits on four pages", async ({ page }) => {
+test("the revision sheet has the student's mistakes, and every topic fits one page", async ({ page }) => {
   await missCards(page, 60);
   await open(page, "search/?q=cheat+sheet");
   await page.getByRole("link", { name: /Revision sheet/ }).first().click();
-  await expect(page.getByRole("heading", { level: 2 })).toHaveText([/Your mistakes/, /Reliability/, /quorums/, /CAP/]);
+  await expect(page.getByRole("heading", { level: 2 })).toHaveText([/quorums/, /CAP/, /Availability/]);
+  await expect(page.getByRole("article").first().getByRole("listitem")).toHaveCount(3);
   await expectNoViolations(page);
 
-  const pdf = (await page.pdf({ format: "A4" })).toString("latin1");
-  expect(pdf.match(/\/Type\s*\/Page\b/g).length).toBeLessThanOrEqual(4);
+  // The cards with the longest questions leave the least room.
+  const topics = cardsByTopic();
+  const longest = Object.values(topics).flatMap((cards) => cards.sort((a, b) => b.prompt.length - a.prompt.length).slice(0, 3));
+  await missCards(page, 60, longest.map((card) => card.id));
+  await seedStorage(page, "faultline.progress.topics", Object.keys(topics).join(","));
+  await open(page, "cards/?page=sheet");
+  await expect(page.locator(".a4 figure svg:not(svg svg)").nth(Object.keys(topics).length - 1)).toBeAttached({ timeout: 30_000 });
+  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
+  expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(Object.keys(topics).length);
 });
 
 test("a worksheet starts without the questions that others give away, and prints only those ticked", async ({ page }) => {

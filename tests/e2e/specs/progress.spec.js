@@ -1,13 +1,15 @@
 // The answers as a file, and as what the browser keeps: nothing is lost or overwritten without a word.
 import { readFileSync } from "node:fs";
 import { protocolEditor } from "../pages/protocol-editor.js";
+import { quizPage } from "../pages/quiz.js";
 import { expect, open, ready, seedStorage, test } from "../support/faultline.js";
 
 const KEY = "faultline.progress";
 const HEAD = "faultline-progress,2\ncard,at,rating,how,misconception,zone\n";
 const HEAD_1 = "faultline-progress,1\ncard,at,correct,misconception\n";
 const SETTINGS = "quiz/?show=settings";
-const answered = (page) => page.getByRole("group", { name: "Topics" }).getByRole("link", { name: "Reliability and availability" });
+const ONE_STARTED = /1 of \d+ known, 0 being|0 of \d+ known, 1 being/;
+const answered = (page) => page.locator(".topic-row").filter({ hasText: "Availability in series" }).locator(".figures");
 const message = (page, text) => page.locator("[data-announce]").filter({ hasText: text });
 const kept = (page, key = KEY) => page.evaluate((key) => localStorage.getItem(key), key);
 const give = (page, name, text) =>
@@ -22,7 +24,7 @@ async function answerOneCard(page) {
 test("answers are exported, forgotten and restored from the file", async ({ page }) => {
   await answerOneCard(page);
   await open(page, SETTINGS);
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   const file = await download;
@@ -33,22 +35,22 @@ test("answers are exported, forgotten and restored from the file", async ({ page
   const forget = page.getByRole("button", { name: /delete/i });
   await forget.click();
   await page.getByRole("button", { name: "Cancel" }).click();
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   await forget.click();
   await forget.click();
-  await expect(answered(page)).toHaveText(/^\d+ cards/);
+  await expect(answered(page)).toHaveText(/ \d+ cards$/);
   await page.reload();
   await ready(page);
-  await expect(answered(page)).toHaveText(/^\d+ cards/);
+  await expect(answered(page)).toHaveText(/ \d+ cards$/);
 
   await give(page, "mine.csv", text);
   await expect(message(page, "added from mine.csv")).toBeVisible();
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   await give(page, "mine.csv", text);
   await expect(message(page, "1 was there already")).toBeVisible();
   await page.reload();
   await ready(page);
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
 });
 
 test("an invalid import is rejected with a reason, and nothing is lost", async ({ page }) => {
@@ -62,7 +64,7 @@ test("an invalid import is rejected with a reason, and nothing is lost", async (
   ]) {
     await give(page, name, text);
     await expect(message(page, `${name} was not imported`)).toContainText(why);
-    await expect(answered(page)).toHaveText(/^1 of/);
+    await expect(answered(page)).toHaveText(ONE_STARTED);
     expect(await kept(page)).toBe(before);
   }
 });
@@ -72,25 +74,27 @@ test("a damaged line is set aside and said on every page that asks cards, until 
   const bad = "nines-week,yesterday,good,,,\n";
   await seedStorage(page, KEY, `${HEAD}${good}${bad}\n`);
   const note = message(page, "Some of your saved answers could not be read");
-  for (const path of ["study/", "cards/reliability/", "exam/", "progress/", SETTINGS]) {
+  for (const path of ["study/", "cards/reliability/", "exam/", "progress/", "quiz/"]) {
     await open(page, path);
     await expect(note).toBeVisible();
   }
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   expect(await kept(page)).toBe(HEAD + good);
   await note.getByText("Look at them").click();
   await expect(note).toContainText("nines-week,yesterday");
   const download = page.waitForEvent("download");
   await note.getByRole("button", { name: "Save them as a file" }).click();
   expect(readFileSync(await (await download).path(), "utf8")).toBe(bad);
+  await quizPage(page).openSettings();
   const backup = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export" }).click();
   expect(readFileSync(await (await backup).path(), "utf8")).toBe(HEAD + good + bad);
+  await page.getByRole("button", { name: "Close" }).click();
   await note.getByRole("button", { name: "Discard them" }).click();
   await expect(note).toBeHidden();
   await page.reload();
   await ready(page);
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   await expect(note).toBeHidden();
 });
 
@@ -190,7 +194,7 @@ test("answers of version 1 are taken over, right as good and wrong as again", as
   await seedStorage(page, KEY, HEAD_1 + answers);
   await answerOneCard(page);
   await open(page, SETTINGS);
-  await expect(answered(page)).toHaveText(/^2 of/);
+  await expect(answered(page)).toHaveText(/0 of \d+ known, 2 being/);
   expect(await kept(page)).toContain("reliability-planned-maintenance,1764000000000,good,,,\n");
 });
 
@@ -200,21 +204,21 @@ test("what a later version keeps is left as it is, and new answers are kept besi
   await answerOneCard(page);
   await expect(message(page, "A newer Faultline saved your answers")).toBeVisible();
   await open(page, SETTINGS);
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   expect(await kept(page)).toBe(later);
 });
 
 test("answers given in another tab are merged at once, and forgotten in both", async ({ page, context }) => {
   await open(page, SETTINGS);
-  await expect(answered(page)).toHaveText(/^\d+ cards/);
+  await expect(answered(page)).toHaveText(/ \d+ cards$/);
   const other = await context.newPage();
   await answerOneCard(other);
-  await expect(answered(page)).toHaveText(/^1 of/);
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   const forget = page.getByRole("button", { name: /delete/i });
   await forget.click();
   await forget.click();
-  await other.getByRole("link", { name: "Quiz", exact: true }).click();
-  await expect(answered(other)).toHaveText(/^\d+ cards/);
+  await other.getByRole("link", { name: "Back to Quiz" }).click();
+  await expect(answered(other)).toHaveText(/ \d+ cards$/);
 });
 
 /** Returns the lines of a backup that has only a revision plan. */

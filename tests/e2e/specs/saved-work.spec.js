@@ -153,7 +153,7 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   await expect(page.getByRole("link", { name: "Week 3, mixed" })).toBeVisible();
   expect(await stored(page, "faultline.write.raft")).toBe(work["faultline.write.raft"]);
   await open(page, "exam/?seed=8&n=10&minutes=5&topics=cap,quorums");
-  await expect(page.getByRole("heading", { name: "3 of 10 correct" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "3 of 10 marks" })).toBeVisible();
 
   await open(page, CHALLENGE);
   await expect.poll(protocolEditor(page).text).toBe(MINE);

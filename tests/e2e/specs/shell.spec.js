@@ -153,15 +153,15 @@ test("a new page starts at its heading, and Back returns to where one was", asyn
   const y = await page.evaluate(() => scrollY);
   expect(y).toBeGreaterThan(500);
   await next.click();
-  await expect(page.getByRole("heading", { level: 1, name: "Cards: Reliability and availability" })).toBeFocused();
-  await expect(page).toHaveTitle("Cards: Reliability and availability · Faultline");
+  await expect(page.getByRole("heading", { level: 1, name: "Cards: Availability in series and parallel" })).toBeFocused();
+  await expect(page).toHaveTitle("Cards: Availability in series and parallel · Faultline");
   expect(await page.evaluate(() => scrollY)).toBe(0);
 
   await page.goBack();
-  await expect(page).toHaveTitle("Reliability and availability · Faultline");
+  await expect(page).toHaveTitle("Availability in series and parallel · Faultline");
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(y - 200);
   await page.goForward();
-  await expect(page.getByRole("heading", { level: 1, name: "Cards: Reliability and availability" })).toBeVisible();
+  await expect(page.getByRole("heading", { level: 1, name: "Cards: Availability in series and parallel" })).toBeVisible();
 });
 
 test("a page with another part of the program starts at its top, and Back returns to where one was", async ({ page }) => {
@@ -171,11 +171,11 @@ test("a page with another part of the program starts at its top, and Back return
   const y = await page.evaluate(() => scrollY);
   expect(y).toBeGreaterThan(500);
   await follow(page, cards, "**/cards/reliability/");
-  await expect(page).toHaveTitle("Cards: Reliability and availability · Faultline");
+  await expect(page).toHaveTitle("Cards: Availability in series and parallel · Faultline");
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
 
   await page.goBack();
-  await expect(page).toHaveTitle("Reliability and availability · Faultline");
+  await expect(page).toHaveTitle("Availability in series and parallel · Faultline");
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(y - 200);
 });
 
@@ -198,7 +198,7 @@ test("Back returns to where one was, however long the page takes to render", asy
     dispatchEvent(new Event("scroll"));
     history.back();
   });
-  await expect(page).toHaveTitle("Reliability and availability · Faultline");
+  await expect(page).toHaveTitle("Availability in series and parallel · Faultline");
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(y - 200);
 });
 

@@ -25,7 +25,7 @@ test("Anki, a GIFT parser and an XML parser read every exported card", async ({ 
   const said = JSON.parse(execFileSync("python3", [IMPORT, path], { env, encoding: "utf8" }));
   expect(said.counts).toEqual([n, n]);
   expect(said.decks.sort()).toEqual([
-    "Faultline::CAP and consistency",
+    "Faultline::CAP theorem",
     "Faultline::Leaderless replication and quorums",
   ]);
   expect(said.guid).toMatch(/^faultline-/);
@@ -81,10 +81,10 @@ test("a selection is a link, and the sheet has answers only where they are asked
   await open(page, "teachers/cards/?topics=");
   await expect(page.locator("[data-announce]").filter({ hasText: "0 cards chosen" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Print" })).toBeDisabled();
-  await addTopics(page, ["CAP and consistency"]);
+  await addTopics(page, ["CAP theorem"]);
   await page.getByRole("button", { name: "Use your course’s cards" }).click();
   await page.getByRole("combobox", { name: "Cards" }).selectOption("With choices");
-  await expect(page.locator(".sheet h2")).toHaveText("CAP and consistency");
+  await expect(page.locator(".sheet h2")).toHaveText("CAP theorem");
   await expect(page.locator(".sheet")).not.toContainText("✓");
   await page.getByRole("checkbox", { name: "Print the answers" }).check();
   await expect(page.locator(".sheet")).toContainText("✓");
@@ -110,8 +110,8 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
   // A card is left out of a whole topic.
   await open(page, page.url().replace("topics=", "topics=cap"));
   await page.getByRole("button", { name: "Choose individual cards" }).click();
-  await page.getByRole("searchbox", { name: "Find cards that mention" }).fill("CAP and consistency");
-  await picking.getByRole("checkbox", { name: /CAP and consistency$/ }).first().uncheck();
+  await page.getByRole("searchbox", { name: "Find cards that mention" }).fill("CAP theorem");
+  await picking.getByRole("checkbox", { name: /CAP theorem$/ }).first().uncheck();
   expect(new URL(page.url()).search).toMatch(/^\?topics=cap&cards=[a-z0-9-]+&without=[a-z0-9-]+$/);
 });
 

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { examPage } from "../pages/exam.js";
 import { addHomework, addTopics, chooseQuestions, downloadPackage, linkOf, openCourseFile, openHandout, saveCourseFile } from "../pages/teach.js";
 import { courseOf } from "../support/course.js";
+import { quizPage } from "../pages/quiz.js";
 import { expect, open, openOrigin, STILL, test } from "../support/faultline.js";
 import { expectNoViolations, expectToFit } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -60,9 +61,10 @@ test("three weeks of homework for three students end as three correct tables", a
       await exam.choices.filter({ hasText: weeks[week][week === student ? "wrong" : "right"] }).click();
     }
     for (const title of ["Homework 1", "Homework 2", "Homework 3"]) {
-      await page.getByRole("link", { name: "Quiz", exact: true }).click();
-      await page.getByRole("combobox", { name: "Which exam" }).selectOption(`Unfinished: ${title}`);
-      await page.getByRole("link", { name: "Continue exam" }).click();
+      await page.getByRole("link", { name: "Back to Quiz" }).click();
+      await page.getByRole("link", { name: "Mock exam" }).click();
+      await page.getByText("Your exams and homework").click();
+      await page.getByRole("link", { name: `Unfinished: ${title}` }).click();
       await exam.handIn();
       reports.push(await copyReport(page, name));
     }
@@ -87,7 +89,7 @@ test("three weeks of homework for three students end as three correct tables", a
 test("a corrected homework keeps its answers, before and after handing in", async ({ page }) => {
   const exam = examPage(page);
   await open(page, "teachers/course/");
-  await addTopics(page, ["Reliability and availability"]);
+  await addTopics(page, ["Availability in series and parallel"]);
   const form = await addHomework(page);
   await chooseQuestions(page, form, ["calculation MTTR", "Series and parallel:"]);
   const first = await linkOf(page, "Homework", "Homework link");
@@ -210,7 +212,8 @@ test("a backup from another device adds its answers to the same homework", async
   await expect(page.getByText("“Week 3” has been added, with 1 answer.").first()).toBeVisible();
   await page.getByLabel("Import").setInputFiles(sample("backup-tuesday.csv"));
   await expect(page.getByText("“Week 3” has 2 new or changed answers.").first()).toBeVisible();
-  await page.getByRole("link", { name: "Continue exam" }).click();
+  await page.getByRole("button", { name: "Close" }).click();
+  await quizPage(page).onward.click();
   await expect(examPage(page).answered).toHaveCount(3);
 });
 

@@ -30,7 +30,7 @@ test("the round ends with a retry, and with twelve answers that fit on a sheet",
     await button(nth < 12 ? "Next card" : "Finish").click();
   }
   await page.reload();
-  await expect(page.getByRole("heading", { name: "0 of 12 correct" })).toBeVisible();
+  await expect(page.getByText("0 of 12 right")).toBeVisible();
   await expect(page.getByRole("button", { name: "Retry the 12 you missed" })).toBeVisible();
   await page.getByRole("link", { name: "All model answers" }).last().click();
   await expect(page.getByRole("heading", { level: 1, name: "12 interview answers" })).toBeVisible();

@@ -12,7 +12,7 @@ const BULLET: &str = "- ";
 
 /// Splits an answer into one to six points: by its lines if it has several, and otherwise by its sentences.
 pub fn points(answer: &[Inline]) -> Vec<Vec<Inline>> {
-    let lines = split(answer, '\n', |_, after| !after.starts_with(char::is_whitespace));
+    let lines = split(answer, '\n', is_line_break);
     let is_list = lines.len() > 1;
     let leads_in = |text: &str| if is_list { text.trim_end().ends_with(':') } else { text.len() < POINT_CHARS_MIN };
 
@@ -89,6 +89,14 @@ fn split(text: &[Inline], separator: char, is_break: fn(&str, &str) -> bool) -> 
     parts
 }
 
+/// Returns whether a line starts a point, rather than being indented or going on with a wrapped sentence.
+fn is_line_break(before: &str, after: &str) -> bool {
+    let ends_mid_sentence = before.trim_end().ends_with(|last: char| last.is_alphanumeric() || last == ',');
+    let is_lettered = after.get(1..3).is_some_and(|rest| rest == ") " || rest == ". ");
+    let is_wrapped = ends_mid_sentence && after.starts_with(char::is_lowercase) && !is_lettered;
+    !after.starts_with(char::is_whitespace) && !is_wrapped
+}
+
 fn is_sentence_break(before: &str, after: &str) -> bool {
     let words = before.trim_end_matches([' ', '”', ')']);
     let is_abbreviation = ["e.g.", "i.e.", " vs."].iter().any(|short| words.ends_with(short));
@@ -118,6 +126,12 @@ mod tests {
         assert_eq!(points_of("- Lag\n\u{a0}\u{a0}- in ms\n- Loss. Rare."), ["Lag\n\u{a0}\u{a0}- in ms", "Loss. Rare."]);
         assert_eq!(points_of("Two steps:\n1. Detect\n2. Elect"), ["Two steps:\n1. Detect", "2. Elect"]);
         assert_eq!(points_of(&"- Item\n".repeat(20)).len(), 5);
+    }
+
+    #[test]
+    fn a_wrapped_sentence_is_one_point() {
+        assert_eq!(points_of("The replicas that must\nanswer, at least,\nin time. Most are enough.").len(), 2);
+        assert_eq!(points_of("a) Lag\nb) Loss\nCost").len(), 3);
     }
 
     #[test]

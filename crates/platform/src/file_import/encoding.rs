@@ -11,6 +11,8 @@ use std::borrow::Cow;
 pub const ZIP_MAGIC: &[u8] = b"PK\x03\x04";
 /// The magic number of an `.xls` workbook.
 const XLS_MAGIC: &[u8] = b"\xd0\xcf\x11\xe0";
+/// The start of a file in the Rich Text Format.
+const RTF_MAGIC: &[u8] = br"{\rtf";
 /// A file name found in every Anki package.
 const ANKI_MARKER: &[u8] = b"collection.anki";
 /// A file is binary if more than one in so many of its bytes is a control character.
@@ -35,14 +37,15 @@ impl DecodeError {
             }
             DecodeError::Workbook => {
                 "This is a workbook or another packed file. Open it in your spreadsheet, choose “Save as” or \
-                 “Download”, then “CSV UTF-8” or CSV, and open the new file here."
+                 “Download”, then “CSV UTF-8” or CSV, and open the new file here. If it is a Word document, copy its \
+                 text and paste it."
             }
             DecodeError::AnkiPackage => {
                 "This is a package of Anki. In Anki, choose File, Export, then “Notes in Plain Text”, and open that \
                  file here."
             }
             DecodeError::Binary => {
-                "This is no text file. Save it as text in UTF-8 (in Excel, as “CSV UTF-8”), and try again."
+                "This is no text file. Copy its text and paste it, or save it as text in UTF-8 (in Excel, as “CSV UTF-8”)."
             }
         }
     }
@@ -91,7 +94,7 @@ fn is_packed(bytes: &[u8]) -> bool {
 fn is_binary(bytes: &[u8]) -> bool {
     // Form feeds end pages and start sheets.
     let is_control = |byte: &&u8| **byte < b' ' && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c');
-    bytes.iter().filter(is_control).count() * BYTES_PER_CONTROL > bytes.len()
+    bytes.starts_with(RTF_MAGIC) || bytes.iter().filter(is_control).count() * BYTES_PER_CONTROL > bytes.len()
 }
 
 /// Normalises text to NFC. macOS writes some accents as combining marks, which would change card ids.

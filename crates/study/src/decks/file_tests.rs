@@ -87,6 +87,7 @@ fn binary_files_give_an_error_with_export_advice() {
     assert!(first_question(b"\xd0\xcf\x11\xe0\xa1\xb1").contains("choose “Save as”"));
     assert!(first_question(b"PK\x03\x04\0\0collection.anki21b").contains("Notes in Plain Text"));
     assert!(first_question(b"%PDF-1.7\n\0\0\0\0").contains("no text file"));
+    assert!(first_question(b"{\\rtf1\\ansi\nQ: What?\\\nA: That}").contains("Copy its text"));
 }
 
 /// Imports a deck as the decks page does.

@@ -31,7 +31,9 @@ pub struct FileHeader {
 impl FileHeader {
     /// Parses Anki's header lines, and the `sep=;` line that spreadsheets write.
     pub fn parse(text: &str) -> FileHeader {
-        let mut header = FileHeader::default();
+        // Cloze notes are also pasted without a header.
+        let starts_with_cloze = text.trim_start().lines().next().is_some_and(|line| line.contains(CLOZE));
+        let mut header = FileHeader { is_anki: starts_with_cloze, ..FileHeader::default() };
         for line in text.lines() {
             let directive = line.strip_prefix('#').and_then(|directive| directive.split_once(':'));
             let (key, value) = match (directive, line.strip_prefix("sep=")) {

@@ -13,7 +13,7 @@ pub const OPTION: &str = "option #";
 const ALIASES: [&str; FIELD_NAMES.len()] = [
     "id",
     "question questiontext q front prompt term frage fragetext begriff vorderseite pregunta domanda",
-    "answer back definition rightanswer correctanswer correct solution antwort richtig richtigeantwort lsung rckseite \
+    "answer back definition meaning rightanswer correctanswer correct solution antwort richtig richtigeantwort lsung rckseite \
      respuesta rponse risposta",
     "why explanation answerexplanation feedback note notes because erklrung",
     "wrong wronganswer incorrect incorrectanswer distractor falsch falscheantwort",

@@ -30,6 +30,12 @@ pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlo
     }
 
     let table = headerless::parse(text, options);
+    if notes.cards.is_empty()
+        && !is_clean(table.as_ref())
+        && let Some(glossary) = notes::parse_glossary(text)
+    {
+        return Ok(glossary);
+    }
     match table {
         Some(table) if !beats_table(&notes, &table, text) => table,
         _ => Ok(notes),
@@ -52,11 +58,15 @@ fn beats_named_format(notes: &ParsedDeck, other: &ParsedDeck) -> bool {
 fn beats_table(notes: &ParsedDeck, table: &Result<ParsedDeck, ImportBlocked>, text: &str) -> bool {
     let n_lines = text.lines().filter(|line| !line.trim().is_empty()).count();
     let reads_most_lines = 2 * notes.outside_lines.len() < n_lines;
-    let is_clean_table = table.as_ref().is_ok_and(|table| table.cards.len() > table.n_errors);
+    let is_clean_table = is_clean(Some(table));
 
     if notes.cards.is_empty() {
         return !is_clean_table && (notes.has_sections || !notes.unanswered.is_empty() && reads_most_lines);
     }
     let has_tab_columns = is_clean_table && text.lines().any(|line| line.trim().contains('\t'));
     !has_tab_columns && reads_most_lines || notes.has_sections
+}
+
+fn is_clean(table: Option<&Result<ParsedDeck, ImportBlocked>>) -> bool {
+    matches!(table, Some(Ok(table)) if table.cards.len() > table.n_errors)
 }

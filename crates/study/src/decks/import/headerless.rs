@@ -16,7 +16,7 @@ use faultline_platform::query::truncate;
 
 use super::anki::{CLOZE, FileHeader};
 use super::cleaning::{Cleaner, TABLE_HTML_FIX};
-use super::spreadsheet::{HEADER_SEARCH_ROWS, escape_backslashes, parse_rows};
+use super::spreadsheet::{HEADER_SEARCH_ROWS, escape_backslashes, is_delimiter_row, parse_rows};
 use crate::decks::csv::Column;
 use crate::decks::{ImportError, ParsedDeck};
 
@@ -56,6 +56,7 @@ impl HeaderlessTable {
         }
 
         let mut rows = Rows::new(text, separator).skip_to(header.n_lines + 1).collect::<Vec<_>>();
+        rows.retain(|row| separator != '|' || !row.as_ref().is_ok_and(is_delimiter_row));
         let mut joined_note = None;
         if separator == '\t' {
             (rows, joined_note) = join_continuations(rows);

@@ -117,11 +117,13 @@ impl Table<'_> {
 
 /// Skips the delimiter row that follows the header in a Markdown table.
 fn skip_delimiter_row(rows: Rows) -> impl Iterator<Item = Result<Row, ImportError>> {
-    let is_delimiter_row =
-        |row: &Row| row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'));
     let mut rows = rows.peekable();
     rows.next_if(|row| row.as_ref().is_ok_and(is_delimiter_row));
     rows
+}
+
+pub fn is_delimiter_row(row: &Row) -> bool {
+    row.iter().all(|(text, _)| text.trim().trim_matches(':').chars().all(|c| c == '-'))
 }
 
 /// Parses rows into cards and adds them to `parsed`.

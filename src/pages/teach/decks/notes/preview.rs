@@ -7,7 +7,8 @@ use faultline_platform::course_path;
 use faultline_platform::format::{join_words, pluralise};
 use faultline_platform::navigation::Link;
 use faultline_platform::route::Route;
-use faultline_study::decks::{CardDraft, ImportError, ParsedDeck, Unanswered, inline_markdown};
+use faultline_study::decks::{CardDraft, DraftKind, ImportError, ParsedDeck, Unanswered, inline_markdown};
+use faultline_study::points::points;
 use faultline_ui::icon::{self, icon};
 use faultline_ui::rich_text::definition;
 use faultline_ui::widgets::{checkbox, dynamic_text, hint, message};
@@ -149,10 +150,12 @@ fn error_row(error: &ImportError) -> Html {
 }
 
 fn note_card((card, cover): (&CardDraft, Option<Cover>)) -> Html {
+    let answer = inline_markdown::parse(&card.full_answer());
+    let n_points = if card.kind == DraftKind::Recall { points(&answer).len() } else { 1 };
     html! {
         <li key={card.id.clone()}>
             <h3 dir="auto">{ definition(&inline_markdown::parse(&card.prompt)) }</h3>
-            <p dir="auto">{ dynamic_text(plain(&inline_markdown::parse(&card.full_answer()))) }</p>
+            <p dir="auto"><b hidden={n_points < 2}>{ dynamic_text(format!("{n_points} points: ")) }</b>{ dynamic_text(plain(&answer)) }</p>
             <>{ cover.and_then(course_link) }</>
         </li>
     }

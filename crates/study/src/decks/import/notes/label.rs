@@ -2,6 +2,10 @@
 
 /// The verbs with which an exam asks, without a question mark.
 const QUESTION_VERBS: [&str; 6] = ["compare", "define", "describe", "discuss", "explain", "outline"];
+/// What stands between a term and its definition, on one line.
+const DEFINITION_SEPARATORS: [&str; 9] = ["? ", ": ", " = ", " -> ", " => ", " → ", " - ", " – ", " — "];
+/// A longer text before such a separator is a sentence.
+const TERM_LEN_MAX: usize = 50;
 /// Emphasis that Markdown has not recognised, as in `**Q:**Why`.
 const EMPHASIS: [char; 2] = ['*', '_'];
 
@@ -12,7 +16,17 @@ pub fn after_question_label(text: &str) -> Option<&str> {
 
 /// Returns the text after an answer's label.
 pub fn after_answer_label(text: &str) -> Option<&str> {
-    after_label(text, &["Answer", "Ans", "A"])
+    after_label(text, &["Answer", "Ans", "Solution", "A"])
+}
+
+/// Returns the text after the label that names the right option.
+pub fn after_key_label(text: &str) -> Option<&str> {
+    after_label(text, &["Correct"]).or_else(|| after_answer_label(text.strip_prefix("Correct ").unwrap_or(text)))
+}
+
+/// Returns whether a line stands above the numbered answers to all questions.
+pub fn is_answer_key_title(text: &str) -> bool {
+    ["answers", "answer key", "solutions"].iter().any(|title| title.eq_ignore_ascii_case(text.trim_end_matches(':')))
 }
 
 fn after_label<'a>(text: &'a str, names: &[&str]) -> Option<&'a str> {
@@ -35,7 +49,8 @@ fn after_label<'a>(text: &'a str, names: &[&str]) -> Option<&'a str> {
     if !word.starts_with(char::is_uppercase) {
         return None;
     }
-    if let Some(after) = rest.strip_prefix(['.', ')']).or_else(|| rest.strip_prefix(" -").filter(|_| has_number)) {
+    let after_dash = || rest.trim_start().strip_prefix('-').filter(|_| has_number || !is_letter);
+    if let Some(after) = rest.strip_prefix(['.', ')']).or_else(after_dash) {
         let after = after.trim_start_matches(EMPHASIS);
         return (after.is_empty() || after.starts_with(' ')).then(|| after.trim_start());
     }
@@ -66,6 +81,16 @@ pub fn split_inline_card(text: &str) -> Option<(&str, &str)> {
 
     let (question, answer) = (text[..at].trim(), text[at..].trim_start_matches(':').trim());
     (!question.is_empty() && !question.contains("{{")).then_some((question, answer))
+}
+
+/// Splits `Lease: a lock that ends` or `Why replicate? To survive.` at its first separator.
+pub fn split_definition(text: &str) -> Option<(&str, &str)> {
+    let splits = DEFINITION_SEPARATORS.iter().filter_map(|separator| Some((text.find(separator)?, *separator)));
+    let (at, separator) = splits.min()?;
+
+    let is_question = separator.starts_with('?');
+    let term = &text[..at + usize::from(is_question)];
+    (is_question || (1..=TERM_LEN_MAX).contains(&term.len())).then(|| (term, text[at + separator.len()..].trim()))
 }
 
 /// Splits a line that has the answer's label after the question.

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, LinkType, Options, Parser, Tag};
 
 use crate::decks::import::spreadsheet::escape_backslashes;
 
@@ -132,7 +132,11 @@ fn split_marker(source: &str) -> (LineKind, &str) {
             (LineKind::Heading(level as u8), source.trim_start_matches('#').trim_start())
         }
         Some(Event::Start(Tag::List(None))) => (LineKind::Bullet, source[1..].trim_start()),
-        Some(Event::Start(Tag::BlockQuote(_))) => split_marker(source.trim_start_matches(['>', ' '])),
+        Some(Event::Start(Tag::BlockQuote(_))) => {
+            let quoted = source.trim_start_matches(['>', ' ']);
+            let callout_title = quoted.strip_prefix("[!").and_then(|rest| rest.split_once(']'));
+            split_marker(callout_title.map_or(quoted, |(_, title)| title.trim_start_matches(['-', '+', ' '])))
+        }
         _ => source.strip_prefix('•').map_or((LineKind::Text, source), |item| (LineKind::Bullet, item.trim_start())),
     }
 }
@@ -159,11 +163,20 @@ enum Span {
 /// Lists a line's spans by their start.
 fn spans(content: &str) -> Vec<(Range<usize>, Span)> {
     let mut spans = Vec::new();
-    for (event, range) in Parser::new_ext(content, Options::ENABLE_MATH).into_offset_iter() {
+    for (event, range) in Parser::new_ext(content, Options::ENABLE_MATH | Options::ENABLE_WIKILINKS).into_offset_iter()
+    {
         match event {
             Event::Code(_) => spans.push((range, Span::Code)),
             Event::InlineMath(_) | Event::DisplayMath(_) => spans.push((range, Span::Formula)),
             Event::Start(Tag::Image { .. }) => spans.push((range, Span::Picture)),
+            // In a formula, `m[[1]]` is an index.
+            Event::Start(Tag::Link { link_type: LinkType::WikiLink { .. }, .. })
+                if content[range.start + 2..].starts_with(char::is_alphabetic) && !follows_operand(content, &range) =>
+            {
+                let label_start = content[range.clone()].find('|').map_or("[[".len(), |at| at + 1);
+                spans.push((range.start..range.start + label_start, Span::Mark));
+                spans.push((range.end - "]]".len()..range.end, Span::Mark));
+            }
             Event::Html(html) | Event::InlineHtml(html) if is_formatting(&html) => spans.push((range, Span::Mark)),
             Event::Start(tag @ (Tag::Strong | Tag::Emphasis)) if is_emphasis(content, &range) => {
                 let width = if tag == Tag::Strong { 2 } else { 1 };
@@ -188,6 +201,9 @@ fn is_emphasis(content: &str, range: &Range<usize>) -> bool {
     if source.starts_with('_') {
         return source.contains([' ', ':']);
     }
-    let follows_operand = content[..range.start].ends_with(|last: char| last.is_alphanumeric() || last == ')');
-    !follows_operand
+    !follows_operand(content, range)
+}
+
+fn follows_operand(content: &str, range: &Range<usize>) -> bool {
+    content[..range.start].ends_with(|last: char| last.is_alphanumeric() || last == ')')
 }

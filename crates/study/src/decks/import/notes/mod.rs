@@ -1,12 +1,14 @@
-//! Imports Markdown notes. Each question with an answer becomes a card that the student marks.
+//! Imports Markdown notes. Each question with an answer becomes a card.
 //!
 //! ```text
 //! Q: What is a lease?        ## Why replicate?        1. Explain failover.        What is a quorum?::A majority
 //! A: A lock that ends.       To survive a crash.      A follower takes over.
 //! ```
 //!
-//! `line` reads the Markdown, `label` recognises the labels, and `outline` groups the lines by question.
+//! `line` reads the Markdown, `label` recognises the labels, `outline` groups the lines by question, and
+//! `choices` finds the options of those that have some.
 
+mod choices;
 mod label;
 mod line;
 mod outline;
@@ -15,20 +17,31 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+use self::choices::{Choices, choices};
 use self::label::{after_answer_label, is_asking};
 use self::line::{Line, LineKind, read_lines};
-use self::outline::{Entry, outline};
+use self::outline::{Entry, glossary, outline};
+use super::choice_columns::KeyStyle;
 use super::cleaning::keep_indentation;
+use super::column_names::OPTION;
 use crate::decks::card_draft::{CardDraft, Field, UNNUMBERED, one_line};
 use crate::decks::{ImportError, ParsedDeck, Position, Unanswered};
 
 /// Parses notes. Text that belongs to no question is left out.
 pub fn parse(text: &str) -> ParsedDeck {
     let lines = read_lines(text);
-    let (entries, outside_lines) = outline(&lines);
+    deck(&lines, outline(&lines))
+}
 
+/// Parses a list of terms with their definitions. Returns `None` if most lines are something else.
+pub fn parse_glossary(text: &str) -> Option<ParsedDeck> {
+    let lines = read_lines(text);
+    Some(deck(&lines, glossary(&lines)?))
+}
+
+fn deck(lines: &[Line], (entries, outside_lines): (Vec<Entry>, Vec<usize>)) -> ParsedDeck {
     let mut parsed = ParsedDeck {
-        title: title(&lines),
+        title: title(lines),
         outside_lines,
         notes: Vec::from_iter(pictures_note(&entries)),
         is_from_notes: true,
@@ -39,8 +52,13 @@ pub fn parse(text: &str) -> ParsedDeck {
     let mut first_lines = BTreeMap::new();
     for entry in &entries {
         let line = entry.head.number;
-        let (question, answer) = question_and_answer(entry);
-        if answer.is_empty() {
+        let body: Vec<Line> = entry.body.iter().filter(|line| line.kind != LineKind::Blank).cloned().collect();
+        let choices = choices(&body);
+        let (question, answer) = match &choices {
+            Some(choices) => (whole_question(entry, choices.above), choices.key.to_string()),
+            None => question_and_answer(entry, body.clone()),
+        };
+        if answer.trim_matches('?').is_empty() {
             parsed.unanswered.push(Unanswered { question, line });
             continue;
         }
@@ -54,10 +72,13 @@ pub fn parse(text: &str) -> ParsedDeck {
         }
 
         let field = |name, text| Field { name, n: UNNUMBERED, text, position };
-        parsed.push_card(
-            CardDraft::from_fields(&[field("question", question), field("answer", answer)], position),
-            position,
-        );
+        let mut fields = vec![field("question", question), field("answer", answer)];
+        if let Some(Choices { options, below, .. }) = choices {
+            fields.extend((1..).zip(options).map(|(n, text)| Field { n, ..field(OPTION, text.to_owned()) }));
+            fields.extend((!below.is_empty()).then(|| field("why", join(below))));
+        }
+        let card = KeyStyle::Position.resolve(fields).and_then(|fields| CardDraft::from_fields(&fields, position));
+        parsed.push_card(card, position);
     }
     parsed
 }
@@ -78,9 +99,7 @@ fn pictures_note(entries: &[Entry]) -> Option<String> {
 }
 
 /// Returns an entry's two texts. Whatever stands above the answer's label is part of the question.
-fn question_and_answer(entry: &Entry) -> (String, String) {
-    let mut body: Vec<Line> = entry.body.iter().filter(|line| line.kind != LineKind::Blank).cloned().collect();
-
+fn question_and_answer(entry: &Entry, mut body: Vec<Line>) -> (String, String) {
     let n_question_lines = match answer_label_position(&body) {
         Some(at) => {
             let text = after_answer_label(&body[at].text).unwrap_or_default().to_owned();
@@ -93,8 +112,11 @@ fn question_and_answer(entry: &Entry) -> (String, String) {
     };
 
     let (rest_of_question, answer) = body.split_at(n_question_lines);
-    let question = format!("{}\n{}", entry.head.text, join(rest_of_question));
-    (question.trim().to_owned(), join(answer))
+    (whole_question(entry, rest_of_question), join(answer))
+}
+
+fn whole_question(entry: &Entry, rest: &[Line]) -> String {
+    format!("{}\n{}", entry.head.text, join(rest)).trim().to_owned()
 }
 
 fn answer_label_position(body: &[Line]) -> Option<usize> {

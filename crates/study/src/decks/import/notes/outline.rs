@@ -1,7 +1,8 @@
 //! Finds the questions in the lines of notes, and the lines that answer each.
 
 use super::label::{
-    after_answer_label, after_question_label, is_asking, split_at_answer_label, split_inline_card, split_number,
+    after_answer_label, after_question_label, is_answer_key_title, is_asking, split_at_answer_label, split_definition,
+    split_inline_card, split_number,
 };
 use super::line::{Line, LineKind};
 
@@ -10,6 +11,8 @@ pub struct Entry {
     /// The line that starts it, with the question's text alone.
     pub head: Line,
     pub body: Vec<Line>,
+    /// The number that it is listed under.
+    number: Option<u32>,
     form: Form,
 }
 
@@ -37,6 +40,12 @@ pub fn outline(lines: &[Line]) -> (Vec<Entry>, Vec<usize>) {
 
     let mut at = 0;
     while let Some(line) = lines.get(at) {
+        if let Some(n_lines) = add_answer_key(&mut entries, &lines[at..]) {
+            is_open = false;
+            at += n_lines + 1;
+            continue;
+        }
+
         let open = entries.last().filter(|entry| is_open && !entry.ends_at(line));
         is_open = open.is_some();
         let starts_paragraph = at == 0 || !matches!(lines[at - 1].kind, LineKind::Text | LineKind::Bullet);
@@ -58,6 +67,47 @@ pub fn outline(lines: &[Line]) -> (Vec<Entry>, Vec<usize>) {
     (entries, outside)
 }
 
+/// Returns an entry for each line, and the numbers of the other lines, if most lines are a term with its definition.
+pub fn glossary(lines: &[Line]) -> Option<(Vec<Entry>, Vec<usize>)> {
+    let mut entries = Vec::new();
+    let mut outside = Vec::new();
+    for line in lines.iter().filter(|line| !matches!(line.kind, LineKind::Blank | LineKind::Rule)) {
+        let text = split_number(&line.text).map_or(&*line.text, |(_, text)| text);
+        let is_prose = matches!(line.kind, LineKind::Text | LineKind::Bullet) && !text.contains('\t');
+        match split_definition(text).filter(|_| is_prose) {
+            Some((term, definition)) => entries.push(Entry::new(line, Form::Inline, term, Some(definition))),
+            None => outside.push(line.number),
+        }
+    }
+    (entries.len() > outside.len().max(1)).then_some((entries, outside))
+}
+
+/// If `lines` start with a title such as "Answers", gives the numbered lines below it to the unanswered questions with
+/// those numbers. Returns how many of those lines it has taken.
+fn add_answer_key(entries: &mut [Entry], lines: &[Line]) -> Option<usize> {
+    let below = lines.split_first().filter(|(title, _)| is_answer_key_title(&title.text))?.1;
+
+    let mut current = None;
+    let mut n_taken = 0;
+    for line in below.iter().take_while(|line| !matches!(line.kind, LineKind::Heading(_) | LineKind::Rule)) {
+        let answered = split_number(&line.text).and_then(|(number, text)| {
+            let is_open = |entry: &Entry| entry.number == Some(number) && entry.answer_lines().next().is_none();
+            Some((entries.iter().rposition(is_open)?, text))
+        });
+        match (answered, current) {
+            (Some((at, text)), _) => {
+                entries[at].body.push(Line { text: text.to_owned(), ..line.clone() });
+                current = Some(at);
+            }
+            (None, Some(at)) => entries[at].body.push(line.clone()),
+            (None, None) if line.kind == LineKind::Blank => {}
+            (None, None) => return None,
+        }
+        n_taken += 1;
+    }
+    current.map(|_| n_taken)
+}
+
 /// Counts the lines of the question that a lone `?` ends. Within a paragraph, a question has only one line.
 fn lines_above_separator(lines: &[Line], starts_paragraph: bool) -> Option<usize> {
     let is_separator = |line: &Line| line.kind == LineKind::Text && matches!(line.text.as_str(), "?" | "??");
@@ -68,9 +118,16 @@ fn lines_above_separator(lines: &[Line], starts_paragraph: bool) -> Option<usize
 }
 
 impl Entry {
+    /// `answer` is on the same line as the question.
+    fn new(line: &Line, form: Form, question: &str, answer: Option<&str>) -> Entry {
+        let answer = answer.map(|text| Line { text: text.to_owned(), kind: LineKind::Text, ..line.clone() });
+        let number = split_number(line.text.trim_start_matches(['Q', ' '])).map(|(number, _)| number);
+        Entry { head: Line { text: question.to_owned(), ..line.clone() }, body: Vec::from_iter(answer), number, form }
+    }
+
     fn separated(lines: &[Line]) -> Entry {
         let text = lines.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join("\n");
-        Entry { head: Line { text, ..lines[0].clone() }, body: Vec::new(), form: Form::Separated }
+        Entry::new(&lines[0], Form::Separated, &text, None)
     }
 
     /// Returns the entry that a line starts, if it does. `open` is the entry whose answer it would otherwise continue.
@@ -85,10 +142,7 @@ impl Entry {
         if text.contains('\t') {
             return None;
         }
-        let entry = |form, question: &str, answer: Option<&str>| {
-            let answer = answer.map(|text| Line { text: text.to_owned(), kind: LineKind::Text, ..line.clone() });
-            Some(Entry { head: Line { text: question.to_owned(), ..line.clone() }, body: Vec::from_iter(answer), form })
-        };
+        let entry = |form, question, answer| Some(Entry::new(line, form, question, answer));
 
         if let Some(question) = after_question_label(text) {
             return match split_at_answer_label(question) {

@@ -2,7 +2,7 @@ use expect_test::{Expect, expect};
 use faultline_platform::content::plain;
 use proptest::prelude::*;
 
-use crate::decks::{self, ParsedDeck, inline_markdown};
+use crate::decks::{self, DraftKind, ParsedDeck, inline_markdown};
 
 fn read(text: &str) -> ParsedDeck {
     decks::parse("", text, Default::default()).expect("the text is unambiguous")
@@ -129,6 +129,78 @@ fn formulas_and_code_keep_their_text() {
     check(
         "Q: What prints?\n```py\n# Why?\nQ: no\nif a:\n    print(a * b * c, r'\\[')\n```\nA: `**x`, W \\+ R\n\n```\nQ: not one\n```",
         expect![[r#"
+            What prints? ¶ # Why? ¶ Q: no ¶ if a: ¶ ____print(a * b * c, r'\[') → **x, W + R ¶ Q: not one
+        "#]],
+    );
+}
+
+#[test]
+fn lettered_options_with_a_key_make_a_choice() {
+    for options in [
+        "A: HTTP\nB: Raft\nC: DNS\nCorrect: B",
+        "a) HTTP\nb) Raft\nc) DNS\n\nAnswer: b",
+        "(A) HTTP\n(B) Raft\n(C) DNS\n**Correct answer:** B) Raft",
+        "a) HTTP\nb) Raft ✓\nc) DNS",
+        "a. HTTP\n*b. Raft\nc. DNS",
+        "- a) HTTP\n- b) Raft (correct)\n- c) DNS",
+    ] {
+        let text = format!("# Week 1\nQ: Why?\nA: So.\n\nQ: Which elects?\n{options}\n\nQ: List two.\na) One\nb) Two");
+        let cards = read(&text).cards;
+        let is_written: Vec<bool> = cards.iter().map(|card| card.kind == DraftKind::Recall).collect();
+        assert_eq!(is_written, [true, false, true], "{options}");
+        assert_eq!([&cards[1].prompt, &cards[1].answer], ["Which elects?", "Raft"], "{options}");
+    }
+}
+
+#[test]
+fn an_answer_key_at_the_end_is_paired_by_number() {
+    check(
+        "1. What is CAP?\n2. Why?\nQ3. How?\n\nAnswers:\n\n1. A theorem\nof Brewer\n3) Thus\n## More\nText",
+        expect![[r#"
+            What is CAP? → A theorem ¶ of Brewer
+            How? → Thus
+            line 2: Why? → nothing
+        "#]],
+    );
+    check("Q: What does a server send?\nAnswers\n", expect![[r#"
+        What does a server send? → Answers
+    "#]]);
+}
+
+#[test]
+fn a_list_of_definitions_has_a_card_for_each_line() {
+    for text in [
+        "Quorum: a majority\nLeader: takes writes",
+        "# Terms\n- **Quorum**: a majority\n- **Leader:** takes writes",
+        "1. Quorum -> a majority\n2. Leader = takes writes",
+    ] {
+        let cards: Vec<_> = read(text).cards.into_iter().map(|card| card.prompt + " → " + &card.answer).collect();
+        assert_eq!(cards, ["Quorum → a majority", "Leader → takes writes"], "{text}");
+    }
+    check("What is a quorum? A majority.\nWhy replicate? To survive: crashes happen.", expect![[r#"
+        What is a quorum? → A majority.
+        Why replicate? → To survive: crashes happen.
+    "#]]);
+    check("Raft needs a {{c1::majority}}, always.\nThe {{c1::leader}} sends heartbeats.", expect![[r#"
+        Raft needs a […], always. → majority
+        The […] sends heartbeats. → leader
+    "#]]);
+    check("| Term | Meaning | Example |\n|---|---|---|\n| Quorum | majority | 2 of 3 |", expect![[r#"
+        Quorum → majority
+    "#]]);
+    assert_eq!(read("Note: disks fail.\nSo do links.\nSee also: people.\nWe cope.").n_questions(), 0);
+}
+
+#[test]
+fn the_marks_of_other_tools_are_left_out() {
+    check(
+        "> [!question]- What is CAP?\n> A theorem of [[Eric Brewer|Brewer]], see [[PACELC]] and m[[1]].\n\n\
+         Q: Why?\nAns- So\nQ: How?\nSolution: Thus\nQ: When?\nA: ???",
+        expect![[r#"
+            What is CAP? → A theorem of Brewer, see PACELC and m[[1]].
+            Why? → So
+            How? → Thus
+            line 8: When? → nothing
         "#]],
     );
 }
@@ -173,7 +245,7 @@ fn notes_are_named_by_their_first_heading() {
 
 proptest! {
     #[test]
-    fn no_text_panics(text in "(Q|A|Question|[:.?#>*_`$~\\\\-]|::|```|---|1|ö|<b>|\t| |\n){0,60}") {
+    fn no_text_panics(text in "(Q|A|Question|[:.?#>*_`$~\\\\-]|::|```|---|1|ö|<b>|\\[\\[|]]|\\[!|a\\) |b\\) |Answers|\t| |\n){0,60}") {
         let parsed = super::parse(&text);
         prop_assert_eq!(parsed.cards.len(), parsed.card_lines.len());
     }

@@ -59,7 +59,7 @@ fn RevisionSheet() -> Html {
         <div class="page revision">
             <div class="sheet-tools">
                 <div class="page-title"><Link to={Route::Quiz}>{ "Quiz" }</Link><h1 tabindex="-1">{ "Revision sheet" }</h1></div>
-                <p>{ "One A4 page for each topic." }</p>
+                <p>{ "One A4 page for each topic of the course." }</p>
                 { select("Topic", options, only.map_or("", |topic| topic.id), on_select) }
                 <button type="button" class="primary" disabled={!is_ready} onclick={|_| browser::print()}>
                     { icon(icon::PAGE) }{ "Print" }

@@ -22,8 +22,8 @@ const EXAMPLE_SEED: u64 = 1;
 /// A false belief with its correction.
 #[derive(PartialEq)]
 pub struct Trap {
-    /// The question that a wrong answer needs, if it has no general belief behind it.
-    pub question: Option<&'static [Inline]>,
+    /// The card of a wrong answer that has no general belief behind it.
+    pub card: Option<&'static Card>,
     pub belief: String,
     pub because: &'static [Inline],
 }
@@ -69,17 +69,20 @@ pub fn traps(topic: &Topic, progress: &Progress, n_formulas: usize) -> Vec<Trap>
 
     let trap =
         |(card, choice): (&'static Card, &'static Distractor)| match content::misconception(&choice.misconception) {
-            Some(known) => Trap { question: None, belief: known.name.clone(), because: &known.explanation },
-            None => Trap { question: Some(&card.prompt), belief: plain(&choice.text), because: &choice.because },
+            Some(known) => Trap { card: None, belief: known.name.clone(), because: &known.explanation },
+            None => Trap { card: Some(card), belief: plain(&choice.text), because: &choice.because },
         };
     let mut traps = distinct(wrong_choices.into_iter().map(trap));
 
     // One wrong answer to a question is enough.
-    traps.dedup_by(|later, earlier| later.question.is_some() && later.question == earlier.question);
+    traps.dedup_by(|later, earlier| later.card.is_some() && later.card == earlier.card);
     traps.truncate(N_TRAPS_MAX);
 
-    let length =
-        |trap: &Trap| trap.question.map_or(0, |it| plain(it).len()) + trap.belief.len() + plain(trap.because).len();
+    let length = |trap: &Trap| {
+        trap.card.map_or(0, |it| plain(&it.prompt).len() + plain(&it.answer).len())
+            + trap.belief.len()
+            + plain(trap.because).len()
+    };
     fitting(traps, COLUMN_CHARS - n_formulas * FORMULA_CHARS, length)
 }
 

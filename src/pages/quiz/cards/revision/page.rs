@@ -70,14 +70,17 @@ fn entry(head: &str, text: &[Inline]) -> Html {
     html! { <p dir="auto"><b>{ head }</b>{ " " }{ definition(text) }</p> }
 }
 
-fn trap_entry(Trap { question, belief, because }: Trap) -> Html {
-    let quoted = belief.trim_end_matches('.').replace('“', "‘").replace('”', "’");
-    html! {
-        <p class="crossed">
-            { icon(icon::CROSS) }
-            { for question.map(|question| html! { <>{ definition(question) }{ " " }</> }) }
-            <b><span class="hidden-name">{ "False: " }</span>{ format!("“{quoted}.”") }</b>{ " " }{ definition(because) }
-        </p>
+fn trap_entry(Trap { card, belief, because }: Trap) -> Html {
+    let quoted = format!("“{}.”", belief.trim_end_matches('.').replace('“', "‘").replace('”', "’"));
+    match card {
+        Some(card) => html! {
+            <p>{ definition(&card.prompt) }{ " " }<b>{ definition(&card.answer) }</b>{ format!(", and not {quoted} ") }{ definition(because) }</p>
+        },
+        None => html! {
+            <p class="crossed">
+                { icon(icon::CROSS) }<b><span class="hidden-name">{ "False: " }</span>{ quoted }</b>{ " " }{ definition(because) }
+            </p>
+        },
     }
 }
 

@@ -65,7 +65,8 @@ fn loss_warning(handle: &ProgressHandle, reminder_title: &'static str, button_na
     if let Some(link) = embed::framed_link() {
         return new_tab_offer(link, backup_button(handle, button_name));
     }
-    if handle.is_backup_due { backup_reminder(handle, reminder_title, button_name) } else { placeholder() }
+    let reminder = handle.is_backup_due.then(|| backup_reminder(handle, reminder_title, button_name));
+    html! { <div class="reminder">{ reminder }</div> }
 }
 
 fn new_tab_offer(link: String, backup_button: Html) -> Html {

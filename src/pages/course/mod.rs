@@ -91,7 +91,9 @@ pub fn CoursePage() -> Html {
 fn introduction(n_finished: usize) -> String {
     let n_topics = course_path::topics().count();
     let finished = if n_finished == 0 { String::new() } else { format!(" You have finished {n_finished}.") };
-    format!("{n_topics} topics in order. Play the story, read the lesson, then test yourself with the cards.{finished}")
+    format!(
+        "{n_topics} topics in order. Play the story and test yourself with the cards. The lesson has the details.{finished}"
+    )
 }
 
 fn pillars(is_requested: bool) -> Html {

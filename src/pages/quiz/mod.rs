@@ -28,7 +28,7 @@ use faultline_ui::widgets::dynamic_text;
 use yew::prelude::*;
 
 use self::onward::{continue_link, step_picture, use_step_texts, use_student};
-use self::plan::{NextStep, Planner, StepKind, Student, drill_location};
+use self::plan::{NextStep, Planner, Student, drill_location};
 use self::settings::SettingsProps;
 use self::topic_rows::topics_section;
 use self::week_strip::week_section;
@@ -111,7 +111,7 @@ fn Overview(OverviewProps { on_open, .. }: &OverviewProps) -> Html {
 
     let query = use_site().location.query;
     let note = teacher_note(&query, handle.progress.settings.exam).filter(|_| student.scope.is_loaded);
-    let second_choice = planner.first_teaching().filter(|_| step.is_first && step.kind == StepKind::Cards);
+    let second_choice = planner.second_choice(&step);
     let on_change = on_open.reform(|_: MouseEvent| QuizDialog::Topics);
 
     html! {
@@ -129,11 +129,8 @@ fn Overview(OverviewProps { on_open, .. }: &OverviewProps) -> Html {
 }
 
 fn next_section(step: &NextStep, second_choice: Option<NextStep>) -> Html {
-    let second_choice = second_choice.map(|other| {
-        let text = if other.kind == StepKind::Lesson { "Or read a lesson first" } else { "Or play a story first" };
-        html! { <Link to={other.to.route} query={other.to.query}>{ text }</Link> }
-    });
-
+    let second_choice =
+        second_choice.map(|NextStep { to, label, .. }| html! { <Link to={to.route} query={to.query}>{ label }</Link> });
     html! {
         <section class="next-step" aria-label="Next">
             { step_picture(step) }

@@ -28,20 +28,20 @@ pub fn week_section(
     on_change: &Callback<MouseEvent>,
 ) -> Html {
     let today = student.now.day();
-    let Some(exam) = planner.exam().filter(|exam| *exam > today) else {
-        let title = if planner.exam().is_some() { "Your exam is today. Good luck!" } else { "Exam soon?" };
+    let Some(exam) = planner.exam() else {
         return html! {
             <section key="empty" class="week" aria-labelledby="week">
-                <header><h2 id="week">{ dynamic_text(title) }</h2></header>
+                <header><h2 id="week">{ "Exam soon?" }</h2></header>
                 { empty_week(student, handle) }
             </section>
         };
     };
 
     let days = planner.week(exam);
-    let n_hidden = days.last().map_or(0, |last| exam.since(last.day) - 1);
+    let n_hidden = days.last().map_or(0, |last| exam.since(last.day).saturating_sub(1));
     let above_flag = if n_hidden == 0 { WEEKDAYS[exam.weekday()].to_owned() } else { format!("{n_hidden} more") };
-    let title = format!("Your exam is {}", format_interval(exam.since(student.now.calendar_day())));
+    let wish = if exam == today { ". Good luck!" } else { "" };
+    let title = format!("Your exam is {}{wish}", format_interval(exam.since(student.now.calendar_day())));
     let date = format!("{} {}", day_name(exam), MONTHS[usize::from(u8::from(exam.date().month())) - 1]);
 
     html! {

@@ -88,4 +88,7 @@ test("Continue leads to a written mock exam on the last day, also after two miss
   await expect(exam.ownScore).toHaveText(/^0 of \d+ marks$/);
   await visit(6);
   await expect(page.locator(".week-day.today li").first()).toHaveText(/^Mock exam.*done$/);
+  await visit(7);
+  await expect(page.getByRole("heading", { name: "Your exam is today. Good luck!" })).toBeVisible();
+  await expect(quiz.days.last()).toContainText("Today");
 });

@@ -80,7 +80,7 @@ test("after several misses, the plan puts the story before more cards", async ({
   await missCards(page, 60);
   const quiz = quizPage(page);
   await open(page, "quiz/");
-  await expect(quiz.next).toContainText("You missed 3 of your last 3 questions on this topic.");
+  await expect(quiz.next).toContainText("You missed 3 of your last 3 questions on this topic at the first try.");
   await quiz.onward.click();
   await expect(page).toHaveURL(/labs\/quorum\//);
   await page.getByRole("link", { name: "Continue with your plan" }).click();

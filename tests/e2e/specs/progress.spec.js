@@ -108,19 +108,22 @@ test("answers without a backup bring a reminder, unless the browser promises to 
   await seedStorage(page, KEY, HEAD + answer);
   const note = message(page, "Back up your answers");
   await open(page, "study/");
+  await expect(page.getByRole("article")).toBeVisible();
+  await expect(note).toBeHidden();
+  await open(page, "quiz/");
   const download = page.waitForEvent("download");
   await note.getByRole("button", { name: "Save my answers" }).click();
   expect((await download).suggestedFilename()).toBe("faultline-progress.csv");
   await expect(note).toBeHidden();
-  await open(page, "study/");
-  await expect(page.getByRole("article")).toBeVisible();
+  await open(page, "quiz/");
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   await expect(note).toBeHidden();
   await page.evaluate(() => {
     localStorage.removeItem("faultline.progress.backed-up");
     localStorage.setItem("promises", "yes");
   });
-  await open(page, "study/");
-  await expect(page.getByRole("article")).toBeVisible();
+  await open(page, "quiz/");
+  await expect(answered(page)).toHaveText(ONE_STARTED);
   await expect(note).toBeHidden();
 });
 

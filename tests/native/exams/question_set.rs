@@ -101,8 +101,8 @@ fn the_links_of_every_closed_edition_keep_their_questions() {
 
 #[test]
 fn a_new_link_lists_its_questions() {
-    let drawn = config("n=8&topics=quorums,cap");
-    let query = drawn.with_listed_questions(None).to_query();
+    let drawn = config("n=8&topics=quorums,cap").with_listed_questions(None);
+    let query = drawn.to_query();
     assert_eq!((config(&query).chosen.len(), config(&query).written.len()), (5, 3));
     assert_eq!(question_set(&query), QuestionSet::new(&drawn, pose));
     assert!(config("seed=7&edition=4").with_listed_questions(None).chosen.is_empty());

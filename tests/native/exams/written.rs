@@ -36,7 +36,7 @@ fn ticks_change_nothing_in_the_report() {
 #[test]
 fn homework_and_older_editions_ask_nothing_in_writing() {
     assert_eq!(question_set(&link()).written.len(), 3);
-    for query in [link() + "&homework=a", "seed=7&n=8&topics=quorums,cap&edition=5".to_owned()] {
+    for query in [link() + "&title=Week+1&homework=a", "seed=7&n=8&topics=quorums,cap&edition=5".to_owned()] {
         assert_eq!(question_set(&query).written, [], "{query}");
     }
 }

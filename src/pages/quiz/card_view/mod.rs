@@ -122,9 +122,11 @@ pub fn prompt_view(prompt: &[Inline], render: fn(&[Inline]) -> Html) -> Html {
     html! { <><span class="setup">{ render(&setup) }</span><b>{ render(&question) }</b></> }
 }
 
-/// Returns the last sentence of a prompt.
-pub fn question_sentence(prompt: &[Inline]) -> Vec<Inline> {
-    text::setup_and_question(prompt).1
+/// Returns the last sentence of a prompt, or all of it if that is as short as "What happens?".
+pub fn telling_part(prompt: &[Inline]) -> Vec<Inline> {
+    const TELLING_LEN_MIN: usize = 40;
+    let question = text::setup_and_question(prompt).1;
+    if content::plain(&question).len() < TELLING_LEN_MIN { prompt.to_vec() } else { question }
 }
 
 /// Returns one of a card's texts with its numbers filled in and its formulas kept on one line.

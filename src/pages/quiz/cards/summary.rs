@@ -135,7 +135,7 @@ fn headline(round: &Round, n_open: usize, gains: &[Gain]) -> Html {
                 <p class="eyebrow" hidden={above.is_empty()}>{ dynamic_text(above.clone()) }</p>
                 <h2 class="prompt set-headline" tabindex="-1">{ dynamic_text(headline) }</h2>
             </div>
-            <p class="aside" hidden={!has_learning}>{ "A card with choices counts as known once you get it right twice in a row." }</p>
+            <p class="aside" hidden={!has_learning}>{ "A card with choices counts as known when you get it right again at its next review." }</p>
         </>
     }
 }

@@ -1,6 +1,7 @@
 //! The exam in progress: the card player without marking, with a clock and free navigation.
 
 use faultline_platform::browser;
+use faultline_platform::format::pluralise;
 use faultline_study::exam::{Change, ExamTask, Item, ProblemPart, ShownAnswer, Sitting, format_duration};
 use faultline_study::problem::LETTERS;
 use faultline_study::question::{Question, QuestionKind, Response};
@@ -123,7 +124,9 @@ fn footer(
         (Some(plain_button("Hand in", on_hand_in)), onward_button("Next", on_move.reform(move |_| at + 1)))
     };
     let n_open = (0..sitting.n_positions()).filter(|position| !is_answered(sitting, *position)).count();
-    let status = if n_open == 0 { "All answered".to_owned() } else { format!("{n_open} still to answer") };
+    let has_parts = sitting.n_positions() > n_questions(sitting);
+    let open = if has_parts { pluralise(n_open, "part") } else { n_open.to_string() };
+    let status = if n_open == 0 { "All answered".to_owned() } else { format!("{open} still to answer") };
 
     let tools = html! { <><span>{ hand_in }</span><span>{ flag }</span></> };
     Footer { tools, status: dynamic_text(status), buttons: main_button }

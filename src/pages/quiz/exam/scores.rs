@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::part_view::part_rows;
 use super::written::n_earned;
-use crate::pages::quiz::card_view::{answer_rows, prompt_view, question_sentence};
+use crate::pages::quiz::card_view::{answer_rows, prompt_view, telling_part};
 
 /// A question in a score's list.
 struct Row {
@@ -41,7 +41,7 @@ pub fn own_score(sitting: &Sitting, go_to: &Callback<Option<usize>>) -> Html {
             position,
             label: sitting.label(position),
             topic: question.topic.short,
-            question: definition(&question_sentence(&question.card.prompt)),
+            question: definition(&telling_part(&question.card.prompt)),
             marks: question.marks(&answer),
             printed: html! { <><p>{ prompt_view(&question.card.prompt, definition) }</p><p class="typed">{ answer.text }</p></> },
         };
@@ -83,7 +83,7 @@ fn automatic_row(report: &Report, position: usize) -> Row {
             let prompt = question.text(&question.card.prompt);
             let blank = response.is_none().then(|| html! { <p class="no-answer">{ "✗ You gave no answer." }</p> });
             let answers = html! { <>{ blank }{ answer_rows(question, response) }</> };
-            (definition(&question_sentence(&prompt)), prompt_view(&prompt, definition), answers)
+            (definition(&telling_part(&prompt)), prompt_view(&prompt, definition), answers)
         }
         ExamTask::Part(part) => {
             let asked = &part.part().question;
@@ -115,7 +115,7 @@ impl Row {
                 <button type="button" onclick={go_to.reform(move |_: MouseEvent| Some(position))}>
                     <span class="number"><span class="hidden-name">{ "Review question " }</span>{ label }</span>{ " " }
                     <span class="asked"><b>{ topic }</b>{ " " }<small dir="auto">{ question }</small></span>{ " " }
-                    <span class="marks" role="img" aria-label={format!("{n_earned} of {}", marks.len())}>{ for marks.iter().map(mark) }</span>
+                    <span class="mark-boxes" role="img" aria-label={format!("{n_earned} of {}", marks.len())}>{ for marks.iter().map(mark) }</span>
                 </button>
                 <div class="whole">{ printed }</div>
             </li>

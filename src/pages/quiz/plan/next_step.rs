@@ -82,8 +82,21 @@ impl Planner<'_> {
         self.open_attempt().or_else(|| self.left_teaching()).or_else(planned).unwrap_or_else(|| self.extra_step())
     }
 
-    /// Returns the teaching that a first visit offers beside the cards.
-    pub fn first_teaching(&self) -> Option<NextStep> {
+    /// Returns what Quiz offers beside `step`: a story on a first visit, and later the cards that are waiting.
+    pub fn second_choice(&self, step: &NextStep) -> Option<NextStep> {
+        let (other, label) = match step.kind {
+            StepKind::Cards => {
+                let teaching = self.first_teaching().filter(|_| step.is_first)?;
+                let label =
+                    if teaching.kind == StepKind::Lesson { "Or read a lesson first" } else { "Or play a story first" };
+                (teaching, label)
+            }
+            _ => (self.cards_step(DailySet::Due)?, "Or answer today’s cards"),
+        };
+        Some(NextStep { label: label.to_owned(), ..other })
+    }
+
+    fn first_teaching(&self) -> Option<NextStep> {
         self.untaught().first().map(|teaching| self.teaching_step(*teaching))
     }
 
@@ -182,8 +195,10 @@ impl Planner<'_> {
 
     fn remedy_step(&self, remedy: &Remedy) -> NextStep {
         let mut step = self.teaching_step(remedy.teaching);
-        step.about =
-            format!("You missed {} of your last {} questions on this topic.", remedy.n_missed, remedy.n_answered);
+        step.about = format!(
+            "You missed {} of your last {} questions on this topic at the first try.",
+            remedy.n_missed, remedy.n_answered
+        );
         if let Some(anchor) = remedy.section {
             step.to.query = section_query(anchor);
         }

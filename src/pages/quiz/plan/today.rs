@@ -1,5 +1,7 @@
 //! Decides what the plan asks for today: stories first, then cards and one problem, and a mock exam on the last day.
 
+use std::collections::BTreeSet;
+
 use faultline_platform::content::{self, Topic};
 use faultline_platform::course_path;
 use faultline_study::problem::ProblemKind;
@@ -40,8 +42,10 @@ impl Planner<'_> {
             let after_mock_exam = usize::from(to_do.first() == Some(&Task::MockExam));
             to_do.splice(after_mock_exam..after_mock_exam, remedies);
 
+            // A card that was missed today is still to do.
+            let n_done = self.cards_on(today).iter().filter(|card| !self.queue.contains(card)).count();
             done.retain(|task| !matches!(task, Task::Cards { .. }));
-            to_do.push(Task::Cards { n_done: self.n_answers_on(today), n_left });
+            to_do.push(Task::Cards { n_done, n_left });
         }
 
         if self.is_last_day() {
@@ -123,7 +127,7 @@ impl Planner<'_> {
         let has_sat_mock_exam = self.mock_exam_days().any(|sat_on| sat_on == day);
         done.extend(has_sat_mock_exam.then_some(Task::MockExam));
 
-        let n_done = self.n_answers_on(day);
+        let n_done = self.cards_on(day).len();
         done.extend((n_done > 0).then_some(Task::Cards { n_done, n_left: 0 }));
         if !has_sat_mock_exam {
             done.extend(self.drills().find(|(_, at)| is_that_day(Some(*at))).map(|(drill, _)| Task::Problem(drill)));
@@ -132,9 +136,12 @@ impl Planner<'_> {
         done
     }
 
-    fn n_answers_on(&self, day: Day) -> usize {
+    fn cards_on(&self, day: Day) -> BTreeSet<&str> {
         let reviews = self.progress.reviews().iter();
-        reviews.filter(|review| review.rating.is_some() && review.day(self.now) == day).count()
+        reviews
+            .filter(|review| review.rating.is_some() && review.day(self.now) == day)
+            .map(|review| &*review.card)
+            .collect()
     }
 
     /// Iterates over the problems and calculations that have been answered, each with its latest time.

@@ -17,11 +17,11 @@ pub struct PlannedDay {
 }
 
 impl Planner<'_> {
-    /// Returns up to seven days before the `exam`, which is after today. They include yesterday, and as many earlier days
+    /// Returns up to seven days before the `exam`, which is not past. They include yesterday, and as many earlier days
     /// of the plan as there is room for.
     pub fn week(&self, exam: Day) -> Vec<PlannedDay> {
         let today = self.now.day();
-        let n_days_left = exam.since(today);
+        let n_days_left = exam.since(today).max(1);
         let n_days_past = today.since(self.day_of(self.progress.settings.at));
         let n_before = n_days_past.min(N_DAYS_SHOWN.saturating_sub(n_days_left).max(1));
 

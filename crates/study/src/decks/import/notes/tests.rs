@@ -62,8 +62,8 @@ fn a_labelled_answer_runs_to_the_next_question_heading_or_rule() {
     check(
         "Q: One?\nA: Yes\n\n## Reading\n\nChapter 5\n",
         expect![[r#"
-        One? → Yes
-    "#]],
+            One? → Yes
+        "#]],
     );
 }
 
@@ -162,9 +162,12 @@ fn an_answer_key_at_the_end_is_paired_by_number() {
             line 2: Why? → nothing
         "#]],
     );
-    check("Q: What does a server send?\nAnswers\n", expect![[r#"
-        What does a server send? → Answers
-    "#]]);
+    check(
+        "Q: What does a server send?\nAnswers\n",
+        expect![[r#"
+            What does a server send? → Answers
+        "#]],
+    );
 }
 
 #[test]
@@ -177,17 +180,26 @@ fn a_list_of_definitions_has_a_card_for_each_line() {
         let cards: Vec<_> = read(text).cards.into_iter().map(|card| card.prompt + " → " + &card.answer).collect();
         assert_eq!(cards, ["Quorum → a majority", "Leader → takes writes"], "{text}");
     }
-    check("What is a quorum? A majority.\nWhy replicate? To survive: crashes happen.", expect![[r#"
-        What is a quorum? → A majority.
-        Why replicate? → To survive: crashes happen.
-    "#]]);
-    check("Raft needs a {{c1::majority}}, always.\nThe {{c1::leader}} sends heartbeats.", expect![[r#"
-        Raft needs a […], always. → majority
-        The […] sends heartbeats. → leader
-    "#]]);
-    check("| Term | Meaning | Example |\n|---|---|---|\n| Quorum | majority | 2 of 3 |", expect![[r#"
-        Quorum → majority
-    "#]]);
+    check(
+        "What is a quorum? A majority.\nWhy replicate? To survive: crashes happen.",
+        expect![[r#"
+            What is a quorum? → A majority.
+            Why replicate? → To survive: crashes happen.
+        "#]],
+    );
+    check(
+        "Raft needs a {{c1::majority}}, always.\nThe {{c1::leader}} sends heartbeats.",
+        expect![[r#"
+            Raft needs a […], always. → majority
+            The […] sends heartbeats. → leader
+        "#]],
+    );
+    check(
+        "| Term | Meaning | Example |\n|---|---|---|\n| Quorum | majority | 2 of 3 |",
+        expect![[r#"
+            Quorum → majority
+        "#]],
+    );
     assert_eq!(read("Note: disks fail.\nSo do links.\nSee also: people.\nWe cope.").n_questions(), 0);
 }
 
@@ -210,8 +222,8 @@ fn a_deck_in_a_code_block_is_unwrapped() {
     check(
         "Here you are:\n```markdown\n**Q:** Why?\n**A:** So.\n```\nMore?",
         expect![[r#"
-        Why? → So.
-    "#]],
+            Why? → So.
+        "#]],
     );
 }
 
@@ -223,17 +235,17 @@ fn prose_makes_no_cards_and_a_table_stays_a_table() {
     check(
         "What is std::vec?,A list\nWhat is a lease?,A lock\nWhy?,So",
         expect![[r#"
-        What is std::vec? → A list
-        What is a lease? → A lock
-        Why? → So
-    "#]],
+            What is std::vec? → A list
+            What is a lease? → A lock
+            Why? → So
+        "#]],
     );
     check(
         "1. Why?\tSo\nand so\nQ: How?\tThus",
         expect![[r#"
-        1. Why? → So ¶ and so
-        Q: How? → Thus
-    "#]],
+            1. Why? → So ¶ and so
+            Q: How? → Thus
+        "#]],
     );
 }
 

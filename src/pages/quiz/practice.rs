@@ -139,7 +139,7 @@ pub fn PracticePage() -> Html {
     if !has_seed {
         params.from = random_seed.unwrap_or(params.from);
         if params.topic.is_none() && params.template.is_none() && params.topics.is_empty() {
-            params.topics = scope.active;
+            params.topics = scope.exam_topics();
         }
     }
 

@@ -9,7 +9,7 @@ const RELEASED = readFileSync(new URL("../../saved/activity-1.txt", import.meta.
 test.use(STILL);
 
 /** @param {import("@playwright/test").Page} page */
-const continueBar = (page) => page.getByRole("region", { name: "Where you stopped" });
+const continueBar = (page) => page.getByRole("region", { name: "Next", exact: true });
 /** @param {import("@playwright/test").Page} page */
 const totals = (page) => page.getByRole("list", { name: "Totals" }).getByRole("listitem");
 
@@ -61,7 +61,7 @@ test("a story, a goal and a lesson appear in another tab, and the goal stays tic
   await page.getByRole("heading", { name: "Cards", exact: true }).scrollIntoViewIfNeeded();
   await expect(totals(overview)).toHaveText([/^1 of \d+ labs/, /^1 of \d+ lab challenges/, /^1 of \d+ lessons/]);
   await open(page, "");
-  await expect(continueBar(page)).toContainText("Next lab CAP theorem");
+  await expect(continueBar(page)).toContainText("ten cards");
 });
 
 test("activity is exported, deleted and restored, and a damaged line is set aside", async ({ page, context }) => {

@@ -131,7 +131,7 @@ test.describe("the announcer", () => {
     await expect(page.locator("#announcer")).toBeAttached();
     const question = await page.locator(".prompt").textContent();
     await cardPage(page).choices.filter({ hasNotText: "The old 1" }).first().press("Enter");
-    await expect.poll(async () => (await announced()).join(" ")).toMatch(/^Not correct\. The answer is: The old 1.*Why: /);
+    await expect.poll(async () => (await announced()).join(" ")).toMatch(/^Not correct\. The answer is: The old 1\. C doesn’t know that it missed a write/);
     expect((await announced()).join(" ")).not.toContain(question.slice(0, 30));
     expect((await announced()).join(" "), "the term stays in its sentence").toContain("Ben gets a stale read.");
   });

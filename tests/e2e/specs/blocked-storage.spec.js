@@ -50,7 +50,7 @@ for (const [name, block, said] of [
     }
     await expect(note).toBeVisible();
     await page.getByText("Your cards and reviews").click();
-    await expect.poll(() => answeredOf(page, "Availability in series and parallel")).toBe(1);
+    await expect.poll(() => answeredOf(page, "Leaderless replication and quorums")).toBe(1);
     await page.getByRole("link", { name: "Settings and backup" }).click();
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Export" }).click();

@@ -1,6 +1,6 @@
 // The cmi5 package, with a record store that keeps the rules of cmi5 and xAPI and refuses whatever breaks one.
 import { expect, test } from "../support/faultline.js";
-import { answer, courseOf, unpack, withoutSite } from "../support/course.js";
+import { answer, courseOf, markedOf, unpack, withoutSite } from "../support/course.js";
 import { ACTOR, openStore, REGISTRATION } from "../support/record_store.js";
 
 const TOPIC = "cap";
@@ -8,10 +8,12 @@ const MASTERY = "https://w3id.org/xapi/cmi5/context/extensions/masteryscore";
 
 let unpacked;
 let cards;
+let marked;
 let store;
 test.beforeAll(async ({ browser }) => {
   unpacked = await unpack(browser, "faultline-cmi5");
   cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
+  marked = markedOf(courseOf(unpacked, TOPIC));
 });
 test.afterAll(() => unpacked.remove());
 // That nothing is there yet is no fault.
@@ -20,7 +22,7 @@ test.afterEach(() => store.close());
 
 const launch = () => store.launch(`${unpacked.url}${TOPIC}.html`);
 const kept = (page) => page.getByText("Your answers are kept in your course.");
-const known = (page, n) => page.getByText(`${n} of ${cards.length} known`);
+const known = (page, n) => page.getByText(`${n} of ${marked.length} known`);
 
 /** Opens the topic as the system does, and waits until the session has begun. */
 async function begin(page, options) {
@@ -67,7 +69,7 @@ test("a launch is answered by statements, in the order and the context that cmi5
 
 test("a student below the pass mark gets her score at the end of each session, and can pass later", async ({ page }) => {
   const results = () => store.statements.filter(({ result }) => result?.score).map(({ result }) => result);
-  const result = (success, n) => ({ success, score: { scaled: Number((n / cards.length).toFixed(4)) } });
+  const result = (success, n) => ({ success, score: { scaled: Number((n / marked.length).toFixed(4)) } });
   await begin(page);
   await answer(page, cards, false);
   await answer(page, cards[0], true);
@@ -101,17 +103,17 @@ test("a reload ends the session, says so, and the next launch reports what was a
   await expect(page.getByRole("link", { name: "Back to your course" })).toBeVisible();
   await expect(known(page, 1)).toBeVisible();
   await answer(page, cards.slice(1), true);
-  await expect(known(page, cards.length)).toBeVisible();
+  await expect(known(page, marked.length)).toBeVisible();
 
   await page.goto(launch());
   await expect(kept(page)).toBeVisible();
   await expect(page.getByRole("alert")).toBeHidden();
-  await expect(known(page, cards.length)).toBeVisible();
+  await expect(known(page, marked.length)).toBeVisible();
   await leave(page);
   // Practising on says nothing twice.
   await page.goto(launch());
   await answer(page, cards[0], false);
-  await expect(known(page, cards.length - 1)).toBeVisible();
+  await expect(known(page, marked.length - 1)).toBeVisible();
   await leave(page);
   const told = store.verbs().filter((verb) => verb !== "answered");
   expect(told.slice(0, 3)).toEqual(["initialized", "terminated", "initialized"]);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { cardPage } from "../pages/cards.js";
 import { examPage } from "../pages/exam.js";
 import { labPage } from "../pages/lab.js";
+import { quizPage } from "../pages/quiz.js";
 import { storyEditor } from "../pages/story-editor.js";
 import { downloadPackage, linkOf, openCourseFile, openHandout, saveCards, saveCourseFile } from "../pages/teach.js";
 import { interactions, kept, openInSystem, VERSIONS, value } from "../support/course.js";
@@ -159,8 +160,7 @@ test("a hosted course is corrected in place, its quiz follows it, and a built-in
   const done = page.locator(".course-list > li").filter({ has: page.getByRole("img", { name: "Done" }) });
   await expect(done.getByRole("heading")).toHaveText(["Week 1", "Series"]);
   await page.getByRole("link", { name: "Quiz", exact: true }).click();
-  await expect(page.getByRole("checkbox", { checked: true, includeHidden: true })).toHaveCount(2);
-  await expect(page.getByRole("checkbox", { name: "Week 1 (from the sender)", includeHidden: true })).toBeChecked();
+  await expect(quizPage(page).topics).toHaveText([/quorums/, /^Week 1 \(from the sender\)/]);
 });
 
 test("a course that was just opened exports its own cards, as well-formed XML", async ({ page }) => {

@@ -8,7 +8,7 @@ import { asPhone } from "../support/page-checks.js";
 
 test.use(STILL);
 
-const { answer, courseOf, interactions, kept, openInSystem, tell, unpack, value, VERSIONS, withoutSite } = course;
+const { answer, courseOf, interactions, kept, markedOf, openInSystem, tell, unpack, value, VERSIONS, withoutSite } = course;
 
 const TOPIC = "cap";
 
@@ -20,9 +20,11 @@ for (const standard of Object.keys(VERSIONS)) {
     const { status, score, location, time, exit, wrong, finish } = VERSIONS[standard];
     let unpacked;
     let cards;
+    let marked;
     test.beforeAll(async ({ browser }) => {
       unpacked = await unpack(browser, `faultline-${standard}-${TOPIC}`);
       cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
+      marked = markedOf(courseOf(unpacked, TOPIC));
     });
     test.afterAll(() => unpacked.remove());
     const open = (page, options = {}) => openInSystem(page, `${unpacked.url}${TOPIC}.html`, { standard, ...options });
@@ -34,8 +36,8 @@ for (const standard of Object.keys(VERSIONS)) {
       expect(await said(page, status)).toBe("incomplete");
       expect(await said(page, score)).toBe("");
       await answer(shell, cards[0], true);
-      await expect(shell.getByText(`1 of ${cards.length} known`)).toBeVisible();
-      expect(await said(page, score)).toBe(percent(1, cards.length));
+      await expect(shell.getByText(`1 of ${marked.length} known`)).toBeVisible();
+      expect(await said(page, score)).toBe(percent(1, marked.length));
       await answer(shell, cards.slice(1), false);
       await expect(shell.getByText(`${cards.length} of ${cards.length} answered · 80 % needed to pass`)).toBeVisible();
       expect(await said(page, status)).toBe("incomplete");
@@ -46,17 +48,17 @@ for (const standard of Object.keys(VERSIONS)) {
       // Practising on cannot lose it.
       await answer(shell, cards[0], false);
       await expect(shell.getByText(/· passed$/)).toBeVisible();
-      expect(await said(page, score)).toBe(percent(cards.length - 1, cards.length));
+      expect(await said(page, score)).toBe(percent(marked.length - 1, marked.length));
       expect(await said(page, standard === "scorm12" ? status : "cmi.success_status")).toBe("passed");
     });
 
     test("a completion below the pass mark that an earlier version saved is kept, with its answers", async ({ page }) => {
       await withoutSite(page);
-      const suspend_data = `1;done;${cards.map((id, at) => id + (at < 3 ? "+" : "-"))}`;
+      const suspend_data = `1;done;${cards.map((id) => id + (marked.slice(0, 3).includes(id) ? "+" : "-"))}`;
       const completed = standard === "scorm12" ? { core: { lesson_status: "completed" } } : { completion_status: "completed" };
       const shell = await open(page, { cmi: { cmi: { suspend_data, ...completed } } });
-      await answer(shell, cards[3], true);
-      await expect(shell.getByText(`4 of ${cards.length} known · ${cards.length} of`)).toBeVisible();
+      await answer(shell, marked[3], true);
+      await expect(shell.getByText(`4 of ${marked.length} known · ${cards.length} of`)).toBeVisible();
       expect(await said(page, status)).toBe("completed");
     });
 
@@ -98,7 +100,7 @@ for (const standard of Object.keys(VERSIONS)) {
       await page.unroute("**/system.html");
       shell = await open(page, { cmi });
       await expect(shell.getByText(`Card 3 of ${cards.length} · not answered`)).toBeVisible();
-      await expect(shell.getByText(`1 of ${cards.length} known · 2 of ${cards.length} answered`)).toBeVisible();
+      await expect(shell.getByText(`1 of ${marked.length} known · 2 of ${cards.length} answered`)).toBeVisible();
       await expect(shell.locator("main iframe")).toHaveAttribute("src", new RegExp(`card=${cards[2]}&embed=1`));
       await shell.getByRole("button", { name: "Previous" }).click();
       await expect(shell.getByText(`Card 2 of ${cards.length} · not yet known`)).toBeVisible();
@@ -166,9 +168,10 @@ test.describe("systems with rules of their own", () => {
     const unpacked = await unpack(page.context().browser(), `faultline-${standard}-${TOPIC}`);
     await withoutSite(page);
     const cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
+    const marked = markedOf(courseOf(unpacked, TOPIC));
     const shell = await openInSystem(page, `${unpacked.url}${TOPIC}.html`, { standard, api });
     unpacked.remove();
-    return { shell, cards, system: () => page.evaluate(() => window.system) };
+    return { shell, cards, marked, system: () => page.evaluate(() => window.system) };
   }
 
   test("Moodle takes each choice of SCORM 2004 as it is told, and once", async ({ page }) => {
@@ -198,7 +201,7 @@ test.describe("systems with rules of their own", () => {
       const { SetValue } = window.API_1484_11;
       window.API_1484_11.SetValue = (name, text) =>
         !window.isWell && name.endsWith("learner_response") ? "false" : SetValue(name, text);`;
-    const { shell, cards, system } = await openIn(page, "scorm2004", api);
+    const { shell, cards, marked, system } = await openIn(page, "scorm2004", api);
     await answer(shell, cards[0], true);
     await expect(shell.getByRole("alert")).toContainText("did not take cmi.interactions.0.learner_response");
     await page.evaluate(() => (window.isWell = true));
@@ -217,20 +220,20 @@ test.describe("systems with rules of their own", () => {
         const { SetValue } = window.API_1484_11;
         window.API_1484_11.SetValue = (name, text) =>
           name.startsWith("cmi.interactions.") ? ((error = 351), "false") : SetValue(name, text);`;
-      const { shell, cards, system } = await openIn(page, "scorm2004", api);
+      const { shell, cards, marked, system } = await openIn(page, "scorm2004", api);
       await answer(shell, cards.slice(0, 2), true);
       await expect(shell.getByText(`2 of ${cards.length} answered`)).toBeVisible();
       await expect(shell.getByRole("alert")).toBeVisible({ visible: !isFull });
-      expect((await system()).values["cmi.score.raw"]).toBe(percent(2, cards.length));
+      expect((await system()).values["cmi.score.raw"]).toBe(percent(2, marked.length));
     });
   }
 
   test("a system of SCORM 1.2 that knows no range of scores gets the score and the answers", async ({ page }) => {
-    const { shell, cards, system } = await openIn(page, "scorm12", ONLY_REQUIRED);
+    const { shell, cards, marked, system } = await openIn(page, "scorm12", ONLY_REQUIRED);
     await answer(shell, cards[0], true);
     await expect(shell.getByText(`1 of ${cards.length} answered`)).toBeVisible();
     const { values, refused } = await system();
-    expect(values["cmi.core.score.raw"]).toBe(percent(1, cards.length));
+    expect(values["cmi.core.score.raw"]).toBe(percent(1, marked.length));
     expect(values["cmi.interactions.0.id"]).toBe(cards[0]);
     expect(new Set(refused.map(([name]) => name))).toEqual(new Set(["cmi.core.score.min", "cmi.core.score.max"]));
     await expect(shell.getByRole("alert")).toBeHidden();
@@ -240,9 +243,11 @@ test.describe("systems with rules of their own", () => {
 test.describe("whatever the course system does", () => {
   let unpacked;
   let cards;
+  let marked;
   test.beforeAll(async ({ browser }) => {
     unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
+    marked = markedOf(courseOf(unpacked, TOPIC));
   });
   test.afterAll(() => unpacked.remove());
   const open = (page, options = {}) =>
@@ -274,14 +279,14 @@ test.describe("whatever the course system does", () => {
 
     await page.unroute("**/system.html");
     shell = await open(page);
-    await expect(shell.getByText(`2 of ${cards.length} known`)).toBeVisible();
-    expect(await value(page, "scorm12", "cmi.core.score.raw")).toBe(percent(2, cards.length));
+    await expect(shell.getByText(`2 of ${marked.length} known`)).toBeVisible();
+    expect(await value(page, "scorm12", "cmi.core.score.raw")).toBe(percent(2, marked.length));
     await expect.poll(() => page.evaluate(() => Object.keys(localStorage))).toEqual([]);
 
     // Another student at the same computer gets nothing of it.
     await page.unroute("**/system.html");
     shell = await open(page, { learner: "grace" });
-    await expect(shell.getByText(`0 of ${cards.length} known`)).toBeVisible();
+    await expect(shell.getByText(`0 of ${marked.length} known`)).toBeVisible();
   });
 
   test("a refusal is said in the system's words and over once it takes everything again", async ({ page }) => {
@@ -467,9 +472,11 @@ test.describe("the shell", () => {
 test.describe("with the pages of the site", () => {
   let unpacked;
   let cards;
+  let marked;
   test.beforeAll(async ({ browser }) => {
     unpacked = await unpack(browser, `faultline-scorm12-${TOPIC}`);
     cards = courseOf(unpacked, TOPIC).cards.map(([id]) => id);
+    marked = markedOf(courseOf(unpacked, TOPIC));
   });
   test.afterAll(() => unpacked.remove());
 
@@ -498,7 +505,7 @@ test.describe("with the pages of the site", () => {
     // What stands before the program does hears no click.
     await expect(inside.locator("html")).toHaveAttribute("data-app", "ready", { timeout: 15_000 });
     await inside.getByRole("button", { name: "No: no client can read the stale value" }).click();
-    await expect(shell.getByText(`1 of ${cards.length} known · 1 of ${cards.length} answered`)).toBeVisible();
+    await expect(shell.getByText(`1 of ${marked.length} known · 1 of ${cards.length} answered`)).toBeVisible();
     await expect(shell.getByText(`Card 1 of ${cards.length} · known`)).toBeVisible();
     await expect(inside.getByText(/^(All \d+|Both) questions/)).toBeHidden();
     for (let at = 1; at <= cards.indexOf("consistency-which-pattern"); at++) {
@@ -509,7 +516,7 @@ test.describe("with the pages of the site", () => {
     // The course keeps the answers, and asks no card again on a day.
     await expect(inside.getByText(/^(\d+ of \d+|in \d+ days)$/).filter({ visible: true })).toHaveCount(0);
     await inside.getByRole("button", { name: "Done" }).click();
-    await expect(shell.getByText(`1 of ${cards.length} known · 2 of ${cards.length} answered`)).toBeVisible();
+    await expect(shell.getByText(`1 of ${marked.length} known · 2 of ${cards.length} answered`)).toBeVisible();
     const told = await interactions(page, "scorm12");
     expect(told.map(({ id, student_response: given, result }) => [id, given, result])).toEqual([
       ["consistency-replica-behind", "No: no client can read the stale value", "correct"],

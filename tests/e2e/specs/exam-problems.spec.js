@@ -1,5 +1,6 @@
 // Exam problems in several parts, in the labs.
 import { openLab } from "../pages/lab.js";
+import { quizPage } from "../pages/quiz.js";
 import { expect, open, STILL, test, WARM } from "../support/faultline.js";
 import { expectNoViolations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -81,15 +82,13 @@ test("an even split leaves no server that can write, and a choice has one try", 
   await expectNoViolations(page);
 });
 
-test("the quiz offers a problem from each core lab", async ({ page }) => {
-  await open(page, "quiz/");
-  await page.getByRole("combobox", { name: "Which problems" }).selectOption("CAP theorem");
-  await page.getByRole("link", { name: "Start problems" }).click();
-  await expect(page.getByRole("region", { name: "The problem" }).getByRole("img", { name: /^Ana/ })).toBeVisible();
-  await page.goBack();
-  await page.getByRole("combobox", { name: "Which problems" }).selectOption("Consistency models");
-  await page.getByRole("link", { name: "Start problems" }).click();
-  await expect(page.getByRole("region", { name: "The problem" }).getByRole("img", { name: /^A history/ })).toBeVisible();
+test("Problems on Quiz opens a problem from the student's topics", async ({ page }) => {
+  for (const [topic, picture] of [["CAP theorem", /^Ana/], ["Consistency models", /^A history/]]) {
+    await open(page, "quiz/");
+    await quizPage(page).chooseTopics([topic]);
+    await page.getByRole("link", { name: "Problems" }).click();
+    await expect(page.getByRole("region", { name: "The problem" }).getByRole("img", { name: picture })).toBeVisible();
+  }
 });
 
 test("nothing stands between the answer and Check", async ({ page }) => {

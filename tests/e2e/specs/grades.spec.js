@@ -1,7 +1,7 @@
 // The grade that Moodle's default settings give for the packages on the page for teachers, over several days.
 import { readFileSync } from "node:fs";
 import { choosePackage, unpackFrom } from "../pages/teach.js";
-import { answer, courseOf, tell, VERSIONS, value, withoutSite } from "../support/course.js";
+import { answer, courseOf, markedOf, tell, VERSIONS, value, withoutSite } from "../support/course.js";
 import { expect, STILL, test as base } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
 import { moodleActivity } from "../support/moodle.js";
@@ -52,17 +52,18 @@ for (const standard of Object.keys(VERSIONS)) {
     const unpacked = await download("CAP theorem", NAMES[standard]);
     const moodle = moodleActivity(page, unpacked, standard);
     const cards = cardsOf(courseOf(unpacked, "cap"));
+    const marked = markedOf(courseOf(unpacked, "cap"));
     await withoutSite(page);
     await moodle.visit(async (shell) => {
-      await answer(shell, cards.slice(0, 10), true);
-      await answer(shell, cards.slice(10), false);
+      await answer(shell, cards, false);
+      await answer(shell, marked.slice(0, 10), true);
       await expect(shell.locator("#score")).toContainText("80 % needed to pass");
     });
-    expect(moodle.grade()).toBeCloseTo(1000 / cards.length, 1);
+    expect(moodle.grade()).toBeCloseTo(1000 / marked.length, 1);
 
     await moodle.visit(async (shell) => {
-      await answer(shell, cards.slice(10), true);
-      await expect(shell.locator("#score")).toContainText(`${cards.length} of ${cards.length} known`);
+      await answer(shell, marked.slice(10), true);
+      await expect(shell.locator("#score")).toContainText(`${marked.length} of ${marked.length} known`);
     });
     expect(moodle.grade()).toBe(100);
     await moodle.visit((shell) => expect(shell.getByText("start a new attempt")).toBeVisible());
@@ -72,9 +73,10 @@ for (const standard of Object.keys(VERSIONS)) {
     const unpacked = await download("CAP theorem", NAMES[standard]);
     const moodle = moodleActivity(page, unpacked, standard);
     const cards = cardsOf(courseOf(unpacked, "cap"));
+    const marked = markedOf(courseOf(unpacked, "cap"));
     const answerAll = async (shell) => {
       await answer(shell, cards, true);
-      await expect(shell.locator("#score")).toContainText(`${cards.length} of ${cards.length} known`);
+      await expect(shell.locator("#score")).toContainText(`${marked.length} of ${marked.length} known`);
     };
     await withoutSite(page);
     await moodle.preview(answerAll);
@@ -86,12 +88,12 @@ for (const standard of Object.keys(VERSIONS)) {
   });
 }
 
-test("the whole course is graded by all its cards, and resumes at the last topic", async ({ page, download }) => {
+test("the whole course is graded by all its marked cards, and resumes at the last topic", async ({ page, download }) => {
   const unpacked = await download("All of Faultline’s topics", "SCORM 1.2");
   const moodle = moodleActivity(page, unpacked, "scorm12");
   const { units } = courseOf(unpacked, "all-topics");
-  const total = units.flatMap(cardsOf).length;
-  const perfect = cardsOf(units[0]).length;
+  const total = units.flatMap(markedOf).length;
+  const perfect = markedOf(units[0]).length;
   await withoutSite(page);
   await moodle.visit(async (shell) => {
     await answer(shell, cardsOf(units[0]), true);

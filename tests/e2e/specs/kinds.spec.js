@@ -51,6 +51,7 @@ test("each visit to Problems draws new numbers, in a round of ten", async ({ pag
   expect(seeds.size).toBeGreaterThan(1);
   for (let nth = 1; nth <= 10; nth += 1) {
     await expect(card(page)).toHaveAccessibleName(`Card ${nth} of 10`);
+    await page.getByRole("button", { name: "I don’t know" }).click();
     await page.getByRole("button", { name: nth < 10 ? "Next problem" : "Finish" }).click();
   }
   await page.getByRole("button", { name: "Ten more problems" }).click();
@@ -62,6 +63,7 @@ test("practice stays with a question where it is asked to, and draws other numbe
   await page.getByRole("button", { name: "More like this one" }).click();
   const template = parameter(page, "template");
   expect(template).toMatch(/^[a-z0-9-]+$/);
+  await page.getByRole("button", { name: "I don’t know" }).click();
   await page.getByRole("button", { name: "Next problem" }).click();
   expect(parameter(page, "template")).toBe(template);
   expect(await page.evaluate(() => localStorage.getItem("faultline.progress"))).toBeNull();

@@ -25,12 +25,13 @@ test("links, Back and the search box navigate without a page load", async ({ pag
   await follow(page, main.getByRole("link", { name: /\d+ cards/ }), "**/cards/quorums/");
   await expect(page).toHaveTitle("Cards: Leaderless replication and quorums · Faultline");
   await expect(page.getByRole("article").getByRole("heading").first()).toBeVisible();
+  await page.getByRole("link", { name: "Back to Quiz" }).click();
   await navLink(page, "Course").click();
   await follow(page, main.getByRole("link", { name: /^CAP/ }).first(), "**/topics/cap/");
   await follow(page, main.getByRole("link", { name: / lab$/ }).first(), "**/labs/cap/**");
   await expect(page.getByRole("button", { name: /^(Play|Pause)$/ }).first()).toBeVisible();
 
-  for (const _ of [1, 2, 3, 4]) await page.goBack();
+  for (const _ of [1, 2, 3, 4, 5]) await page.goBack();
   await expect(title(page)).toContainText("Quorums");
   await expect(page).toHaveURL(/r=3/);
   await expect(page.getByRole("slider", { name: /\(R\)$/ }).first()).toHaveValue("3");

@@ -1,9 +1,10 @@
 // Your course: chosen once, and handed out as a link, a quiz, an exam and an LMS package.
 import { readFileSync } from "node:fs";
 import { examPage } from "../pages/exam.js";
+import { quizPage } from "../pages/quiz.js";
 import { playQuorumStory } from "../pages/story-editor.js";
 import { addHomework, addTopics, chooseQuestions, downloadPackage, linkOf, openCourseFile, openHandout } from "../pages/teach.js";
-import { courseOf, openInSystem, VERSIONS, value } from "../support/course.js";
+import { courseOf, markedOf, openInSystem, VERSIONS, value } from "../support/course.js";
 import { expect, open, STILL, test } from "../support/faultline.js";
 import { expectToFit, violations } from "../support/look.js";
 import { asPhone } from "../support/page-checks.js";
@@ -29,10 +30,10 @@ async function asNewStudent(page, link) {
 
 test("a course link sets the student's Course and Quiz until they ask for all topics", async ({ page }) => {
   await openSample(page);
-  await addTopics(page, ["Sharding", "Consensus", "Messaging"]);
+  await addTopics(page, ["Sharding and hot keys", "Raft consensus", "Messaging"]);
   await page.getByRole("button", { name: "Move up: Sharding" }).click();
   const order = await titles(page).allTextContents();
-  expect(order.slice(3, 5)).toEqual(["Sharding", "Tutorial questions"]);
+  expect(order.slice(3, 5)).toEqual(["Sharding and hot keys", "Tutorial questions"]);
   expect(await violations(page)).toEqual([]);
   await asPhone(page, () => expectToFit(page));
 
@@ -42,9 +43,9 @@ test("a course link sets the student's Course and Quiz until they ask for all to
   expect(await violations(page)).toEqual([]);
   await page.getByRole("link", { name: /^Open ?: Tutorial questions$/ }).click();
   await expect(page.getByRole("article")).toContainText("How many replicas make a majority of five?");
-  await page.getByRole("link", { name: "Quiz", exact: true }).click();
-  await expect(page.getByRole("checkbox", { checked: true })).toHaveCount(6);
-  await expect(page.getByRole("checkbox", { name: "Tutorial questions (from the sender)" })).toBeChecked();
+  await page.getByRole("link", { name: "Back to Quiz" }).click();
+  await expect(quizPage(page).topics).toHaveCount(6);
+  await expect(quizPage(page).topics.last()).toContainText("Tutorial questions (from the sender)");
   await page.getByRole("link", { name: "Course", exact: true }).click();
   await page.getByRole("link", { name: /^Open ?: Week 6: quorums$/ }).click();
   await playQuorumStory(page);
@@ -65,7 +66,7 @@ test("a quiz link covers the course so far, and leaves a lecturer's own course a
   await page.getByRole("button", { name: "Remove: Availability in series and parallel" }).dblclick({ delay: 100 });
   await expect(titles(page), "a double click removes one item").toHaveCount(3);
   await open(page, link);
-  await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Availability in series and parallel");
+  await expect(quizPage(page).topics).toHaveText([/^Availability in series and parallel/]);
   await open(page, "teachers/course/");
   await expect(titles(page)).toHaveCount(3);
 });
@@ -77,7 +78,7 @@ test("a quiz link holds no later item, and takes none from a student who has the
   const quiz = await linkOf(page, "Quiz", "Quiz link");
   const expectItemsAfterQuiz = async (/** @type {number} */ n) => {
     await open(page, quiz);
-    await expect(page.getByRole("checkbox", { checked: true })).toHaveAccessibleName("Availability in series and parallel");
+    await expect(quizPage(page).topics).toHaveText([/^Availability in series and parallel/]);
     await page.getByRole("link", { name: "Course", exact: true }).click();
     await expect(titles(page)).toHaveCount(n);
   };
@@ -94,7 +95,7 @@ test("a quiz link holds no later item, and takes none from a student who has the
 
 test("an exam counts the course's questions, and has no link if there are none", async ({ page }) => {
   await open(page, "teachers/course/");
-  await addTopics(page, ["Consensus"]);
+  await addTopics(page, ["Raft consensus"]);
   const form = await addHomework(page);
   await expect(form).toContainText(/The homework has only \d+ questions/);
   await expect(form.getByRole("textbox", { name: "Homework link" })).toBeVisible();
@@ -105,7 +106,7 @@ test("an exam counts the course's questions, and has no link if there are none",
 
 test("the exam and quiz links are the same after a reload", async ({ page }) => {
   await open(page, "teachers/course/");
-  await addTopics(page, ["Consensus"]);
+  await addTopics(page, ["Raft consensus"]);
   await (await addHomework(page)).getByRole("combobox", { name: "Time" }).selectOption("15 min");
   await (await openHandout(page, "Quiz")).getByLabel("Exam date").fill("2099-01-10");
   const links = async () => [await linkOf(page, "Homework", "Homework link"), await linkOf(page, "Quiz", "Quiz link")];
@@ -200,7 +201,7 @@ test("the package scores only the chosen questions, and passes at its pass mark"
   await chooseQuestions(page, form, ["make a majority of five", "problem quorums as sets"]);
   // Scoring all cards leaves the choice of questions alone.
   await form.getByRole("button", { name: "Use all cards" }).click();
-  await expect(form).toContainText(/All \d+ cards count/);
+  await expect(form).toContainText(/All \d+ cards are asked/);
   await form.getByRole("button", { name: "Use the chosen questions" }).click();
   await expect(form).toContainText("2 questions, 4 marks");
   await form.getByRole("combobox", { name: "Pass mark" }).selectOption("40 %");
@@ -230,14 +231,15 @@ test("the package plays the own story and deck in an LMS, and scores them", asyn
   const shell = await openInSystem(page, `${unpacked.url}${item}.html`, { standard: "scorm12" });
   await expect(shell.getByRole("heading", { level: 1, includeHidden: true })).toHaveText(TITLE);
   const [frame, nCards] = [shell.frameLocator("main iframe"), units.flatMap(({ cards }) => cards).length];
+  const nMarked = units.flatMap(markedOf).length;
   await shell.getByRole("combobox", { name: "Topic" }).selectOption("story-week6");
   await playQuorumStory(frame, "Made with Faultline’s story editor");
-  await expect(shell.getByText(`2 of ${nCards} known · 3 of ${nCards} answered`)).toBeAttached();
+  await expect(shell.getByText(`2 of ${nMarked} known · 3 of ${nCards} answered`)).toBeAttached();
   await shell.getByRole("button", { name: "Next", exact: true }).click();
   await frame.getByRole("textbox").fill("3");
   await frame.getByRole("textbox").press("Enter");
-  await expect(shell.getByText(`3 of ${nCards} known`)).toBeAttached();
-  expect(Number(await value(page, "scorm12", VERSIONS.scorm12.score))).toBeCloseTo(300 / nCards, 1);
+  await expect(shell.getByText(`3 of ${nMarked} known`)).toBeAttached();
+  expect(Number(await value(page, "scorm12", VERSIONS.scorm12.score))).toBeCloseTo(300 / nMarked, 1);
   unpacked.remove();
 });
 

@@ -141,7 +141,7 @@ test("one key press makes one package, with a progress bar, and the button keeps
 
 test("a failure says what to do, and the next press tries again", async ({ page, complaints }) => {
   complaints.allow(/files\.zip/);
-  const button = await choosePackage(page, "Sharding", "SCORM 2004");
+  const button = await choosePackage(page, "Sharding and hot keys", "SCORM 2004");
   let answer;
   await page.route(ARCHIVE, (route) => answer(route));
   for (const [failure, message] of [

@@ -41,6 +41,6 @@ test("a named configuration sets the lab's settings, and follows them", async ({
   await lab.tabs.open("Theory");
   await expect(lab.tabs.panel("Theory")).toContainText("Cleo’s read of x from A returned 1");
   await lab.tabs.panel("Theory").getByRole("link", { name: "Open this run as a history" }).click();
-  await expect(lab.heading).toHaveText("Consistency models");
+  await expect(lab.heading).toHaveText("Consistency models lab");
   await lab.expectParameter("h", expect.stringMatching(/W\(x\)2\?.*R\(x\)1/s));
 });

@@ -150,7 +150,8 @@ test("a backup carries decks, programs and the exam, and importing it replaces n
   await open(page, "quiz/?show=settings");
   await page.getByLabel("Import").setInputFiles(backup);
   await expect(status(page, "3 decks and 2 programs added")).toContainText("An exam has been added, with 8 answers.");
-  await expect(page.getByRole("link", { name: "Week 3, mixed" })).toBeVisible();
+  await open(page, "deck/");
+  await expect(page.getByRole("region", { name: "Week 3, mixed" })).toBeVisible();
   expect(await stored(page, "faultline.write.raft")).toBe(work["faultline.write.raft"]);
   await open(page, "exam/?seed=8&n=10&minutes=5&topics=cap,quorums");
   await expect(page.getByRole("heading", { name: "3 of 10 marks" })).toBeVisible();

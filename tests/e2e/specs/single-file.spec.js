@@ -124,7 +124,7 @@ test("an answered card is remembered when the file is opened again", async ({ pa
   await expect(page.getByRole("article").getByRole("button", { name: /✓ (Correct|Answer)/ })).toBeVisible();
   await page.goto("about:blank");
   await open(page, `${file}#/progress/`);
-  await expect.poll(() => answeredOf(page, "Availability in series and parallel")).toBe(1);
+  await expect.poll(() => answeredOf(page, "Leaderless replication and quorums")).toBe(1);
 });
 
 test("the embed builder does not use the file's URL, and an unknown URL leads home", async ({ page, file }) => {

@@ -118,9 +118,9 @@ test("single cards are found, ticked and kept in the link @phone-only", async ({
 test("the Teach page is short, keeps its anchors, and offers cmi5 only where there is such a package", async ({ page }) => {
   const button = await choosePackage(page, "All of Faultline’s topics", "cmi5 (xAPI)");
   await expect(page.getByText(/not your course.*their pass mark is always 80\s%/)).toBeVisible();
-  await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding");
+  await page.getByRole("combobox", { name: "Contents" }).selectOption("Sharding and hot keys");
   await expect(page.getByRole("combobox", { name: "Standard" })).toHaveValue("scorm12");
-  await expect(page.locator("[data-announce]").filter({ hasText: "“Sharding” has no cmi5 package, so the standard has changed to SCORM 1.2." })).toBeVisible();
+  await expect(page.locator("[data-announce]").filter({ hasText: "“Sharding and hot keys” has no cmi5 package, so the standard has changed to SCORM 1.2." })).toBeVisible();
   const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
   expect(download.suggestedFilename()).toBe("faultline-scorm12-sharding.zip");
   await open(page, "teachers/");

@@ -75,6 +75,11 @@ export function courseOf(unpacked, topic) {
   return JSON.parse(text);
 }
 
+/** The ids of a unit's cards that the page marks. Only those count in the score. */
+export function markedOf({ cards }) {
+  return cards.filter(([, isMarked]) => isMarked).map(([id]) => id);
+}
+
 /**
  * The system's page, which opens the launch page in a frame. `cmi` is what the system kept of the last session, `api` a
  * script that makes the runtime's object, `learner` who is there.

@@ -251,3 +251,15 @@ test("both formats keep the step at which each story was left, if there is room"
     assert.equal(write(state, withoutPlaces.length), withoutPlaces);
   }
 });
+
+test("the cards that students mark themselves never count in the score", () => {
+  const share = (cards, answers) => {
+    const state = { ...states.fresh(), answers: new Map(Object.entries(answers)) };
+    return states.judged(state, cards, { complete: 100, pass: 50 }).share;
+  };
+  for (const own of [true, false]) {
+    assert.equal(share([["marked", true], ["own", false]], { marked: false, own }), 0);
+    assert.equal(share([["marked", true], ["own", false]], { marked: true, own }), 1);
+    assert.equal(share([["own", false], ["other", false]], { own }), 0.5);
+  }
+});

@@ -223,13 +223,14 @@ impl RoundActions {
                 unrepeated_seed(card, positions.map(|at| first.wrapping_add(at as u64)))
             }
         };
+        let name = if embed::is_single_card() { "Card".to_owned() } else { format!("Card {position}") };
 
         html! {
             <PracticeCard
                 key={format!("{} {seed}", card.id)}
                 {card}
                 {seed}
-                name={format!("Card {position}")}
+                {name}
                 answer={round.answers[at].clone()}
                 on_answer={self.callback(move |actions, answer| actions.record(at, answer))}
                 onward={self.onward(at)}

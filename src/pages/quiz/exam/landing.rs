@@ -95,7 +95,7 @@ pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html)
     let front = html! {
         <>
             <p class="eyebrow">{ dynamic_text(topics_sentence(&topics) + shortage) }</p>
-            { setup.n_questions().map_or(loading, |n| headline(config, n)) }
+            { setup.n_questions().map_or(loading, |n| headline(setup, n)) }
             { rules(setup) }
         </>
     };
@@ -122,7 +122,8 @@ pub fn landing_page(setup: &ExamSetup, warnings: &[QueryWarning], loading: Html)
 }
 
 /// Renders the exam's size and time limit, or why it is empty.
-fn headline(config: &ExamConfig, n_questions: usize) -> Html {
+fn headline(setup: &ExamSetup, n_questions: usize) -> Html {
+    let config = &setup.config;
     if n_questions == 0 {
         let lacks_exam_cards = config.has_own_deck() && config.kinds == QuestionFilter::All && config.is_homework();
         return html! { <p class="lead">{ if lacks_exam_cards { NO_EXAM_CARDS } else { EMPTY } }</p> };
@@ -133,11 +134,13 @@ fn headline(config: &ExamConfig, n_questions: usize) -> Html {
         QuestionFilter::Predictions => "prediction",
         QuestionFilter::Calculations => "calculation",
     };
+    let weighed = setup.questions().filter(|questions| config.is_homework() && questions.has_parts());
+    let marks = weighed.map(|questions| format!(", {} marks", questions.n_marks())).unwrap_or_default();
     let limit = match config.minutes {
         Some(minutes) => format!(" in {}", pluralise(minutes.into(), "minute")),
         None => ", no time limit".to_owned(),
     };
-    html! { <h2 class="set-headline">{ dynamic_text(pluralise(n_questions, noun) + &limit) }</h2> }
+    html! { <h2 class="set-headline">{ dynamic_text(pluralise(n_questions, noun) + &marks + &limit) }</h2> }
 }
 
 /// Renders the choice of length, unless the link has fixed the questions.

@@ -16,9 +16,11 @@ const N_SEPARATE_CELLS_MAX: usize = 60;
 
 /// Renders "Your topics" on the Quiz page.
 pub fn topics_section(student: &Student, on_change: &Callback<MouseEvent>) -> Html {
-    let row = |topic: &&'static Topic| {
+    let topics = &student.scope.active;
+    let cards: Vec<_> = topics.iter().map(|topic| content::essential_cards(topic)).collect();
+    let row = |(topic, counts): (&&'static Topic, CardCounts)| {
         let (route, query) = cards_location(topic);
-        let cells = topic_cells(topic, essential_counts(&student.progress, topic), 0);
+        let cells = topic_cells(topic, counts, 0);
         html! { <li key={topic.id}><Link to={route} {query} class="topic-row">{ cells }</Link></li> }
     };
 
@@ -30,7 +32,7 @@ pub fn topics_section(student: &Student, on_change: &Callback<MouseEvent>) -> Ht
                     { "Change" }<span class="hidden-name">{ " topics, date or settings" }</span>
                 </button>
             </header>
-            <ul>{ for student.scope.active.iter().map(row) }</ul>
+            <ul>{ for topics.iter().zip(student.progress.count_each(&cards)).map(row) }</ul>
             if student.progress.reviews().is_empty() {
                 { hint("Each card that you know fills one cell.") }
             } else {

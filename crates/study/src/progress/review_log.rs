@@ -186,10 +186,20 @@ impl Progress {
 
     /// Counts how many of `cards` have been answered and how many are known.
     pub fn count<'a>(&self, cards: impl Iterator<Item = &'a str>) -> CardCounts {
-        let cards: Vec<&str> = cards.collect();
-        let masteries = self.masteries(&cards);
+        CardCounts::new(&self.masteries(&cards.collect::<Vec<_>>()))
+    }
+
+    /// Counts each of several lists of cards, which share no card, in one pass over the reviews.
+    pub fn count_each(&self, lists: &[&[&str]]) -> Vec<CardCounts> {
+        let mut masteries = self.masteries(&lists.concat()).into_iter();
+        lists.iter().map(|cards| CardCounts::new(&masteries.by_ref().take(cards.len()).collect::<Vec<_>>())).collect()
+    }
+}
+
+impl CardCounts {
+    fn new(masteries: &[Mastery]) -> CardCounts {
         CardCounts {
-            n_cards: cards.len(),
+            n_cards: masteries.len(),
             n_answered: masteries.iter().filter(|mastery| **mastery != Mastery::New).count(),
             n_known: masteries.iter().filter(|mastery| **mastery == Mastery::Known).count(),
         }

@@ -12,6 +12,8 @@ use super::Teaching;
 
 /// A topic is judged by so many of its latest answers.
 const N_JUDGED: usize = 8;
+/// An answer is too old to count once so many others have been given, in any topic.
+const N_REVIEWS_RECENT: usize = 1_000;
 /// It is going badly if at least half of those, and at least this many, are wrong.
 const N_MISSES_MIN: usize = 3;
 
@@ -72,7 +74,8 @@ fn card_answers(topic: &'static Topic, progress: &Progress) -> Vec<Answer> {
         content::essential_cards(topic).iter().chain(content::extra_cards(topic)).copied().collect();
 
     let mut answers: Vec<Answer> = Vec::new();
-    for review in progress.reviews().iter().filter(|review| review.rating.is_some()) {
+    let latest = &progress.reviews()[progress.reviews().len().saturating_sub(N_REVIEWS_RECENT)..];
+    for review in latest.iter().filter(|review| review.rating.is_some()) {
         let Some(card) = cards.get(review.card.as_str()) else { continue };
         let subject = Subject::Card(card);
         let mut just_before = answers.iter().rev().take_while(|earlier| earlier.at + REPEAT_MS > review.at);

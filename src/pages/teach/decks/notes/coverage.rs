@@ -7,6 +7,8 @@ use faultline_platform::course_path;
 
 use crate::pages::search::stemming::{stem, tokenise};
 
+/// The share of their key words in which two questions must agree.
+const PERCENT_MIN: usize = 75;
 const FILLER_WORDS: [&str; 19] = [
     "a", "an", "and", "are", "define", "describe", "do", "does", "explain", "in", "is", "it", "its", "of", "the", "to",
     "what", "you", "your",
@@ -43,8 +45,18 @@ impl Coverage {
             100 * n_shared / (words.len() + other.len() - n_shared).max(1)
         };
 
-        let scored = self.0.iter().map(|(other, cover)| (percent_shared(other), *cover));
-        scored.filter(|(percent, _)| *percent >= 75).rev().max_by_key(|(percent, _)| *percent).map(|(_, cover)| cover)
+        // Comparing the sizes first is much quicker.
+        let can_match = |n: usize| 100 * n.min(words.len()) >= PERCENT_MIN * n.max(words.len());
+        let scored = self
+            .0
+            .iter()
+            .filter(|(other, _)| can_match(other.len()))
+            .map(|(other, cover)| (percent_shared(other), *cover));
+        scored
+            .filter(|(percent, _)| *percent >= PERCENT_MIN)
+            .rev()
+            .max_by_key(|(percent, _)| *percent)
+            .map(|(_, cover)| cover)
     }
 }
 

@@ -11,6 +11,8 @@ use yew::prelude::*;
 
 /// The key in sessionStorage under which the text survives a reload, or a visit to a lab.
 const DRAFT_KEY: &str = "faultline.notes";
+/// Later lines get no number or background, because laying those out would slow down every key.
+const N_MARKED_LINES: usize = 3_000;
 /// An edit that keeps so many characters at either end of a file's text has not replaced it.
 const N_KEPT_CHARS: usize = 12;
 
@@ -79,7 +81,10 @@ impl Source {
 pub fn source_field(source: &Source, parsed: Option<&ParsedDeck>, on_change: &Callback<Source>) -> Html {
     let text = if source.is_shown() { &*source.text } else { "" };
     let roles = line_roles(text, parsed);
-    let lines = text.split('\n').zip(roles).map(|(line, class)| html! { <div {class}>{ line }</div> });
+    let lines = text
+        .splitn(N_MARKED_LINES + 1, '\n')
+        .zip(roles.into_iter().chain([""]))
+        .map(|(line, class)| html! { <div {class}>{ line }</div> });
 
     let before = source.clone();
     let oninput = on_change
@@ -101,9 +106,9 @@ pub fn source_field(source: &Source, parsed: Option<&ParsedDeck>, on_change: &Ca
     }
 }
 
-/// Returns the CSS class of each line.
+/// Returns the CSS class of each line that is marked.
 fn line_roles(text: &str, parsed: Option<&ParsedDeck>) -> Vec<&'static str> {
-    let mut roles = vec![""; text.split('\n').count()];
+    let mut roles = vec![""; text.split('\n').take(N_MARKED_LINES).count()];
     let Some(parsed) = parsed else { return roles };
 
     let unanswered = parsed.unanswered.iter().map(|question| question.line);

@@ -559,6 +559,8 @@ async function untilPreviewed(address, file, slowdown) {
       const start = performance.now();
       field.dispatchEvent(new Event("change", { bubbles: true }));
       while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
+      // A timer that is set in a frame's callback runs after that frame's layout and paint.
+      await new Promise((resolve) => setTimeout(resolve));
       const time = performance.now() - start;
       await new Promise((resolve) => setTimeout(resolve, settle));
       return [time, longest];

@@ -29,6 +29,10 @@ pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlo
         return Ok(if beats_named_format(&notes, &deck) { notes } else { deck });
     }
 
+    if !notes.cards.is_empty() && !text.contains('\t') && reads_most_lines(&notes, text) {
+        return Ok(notes);
+    }
+
     let table = headerless::parse(text, options);
     if notes.cards.is_empty()
         && !is_clean(table.as_ref())
@@ -56,8 +60,7 @@ fn beats_named_format(notes: &ParsedDeck, other: &ParsedDeck) -> bool {
 
 /// Returns whether notes read a text better than a table without a header row, which any prose with commas resembles.
 fn beats_table(notes: &ParsedDeck, table: &Result<ParsedDeck, ImportBlocked>, text: &str) -> bool {
-    let n_lines = text.lines().filter(|line| !line.trim().is_empty()).count();
-    let reads_most_lines = 2 * notes.outside_lines.len() < n_lines;
+    let reads_most_lines = reads_most_lines(notes, text);
     let is_clean_table = is_clean(Some(table));
 
     if notes.cards.is_empty() {
@@ -69,4 +72,8 @@ fn beats_table(notes: &ParsedDeck, table: &Result<ParsedDeck, ImportBlocked>, te
 
 fn is_clean(table: Option<&Result<ParsedDeck, ImportBlocked>>) -> bool {
     matches!(table, Some(Ok(table)) if table.cards.len() > table.n_errors)
+}
+
+fn reads_most_lines(notes: &ParsedDeck, text: &str) -> bool {
+    2 * notes.outside_lines.len() < text.lines().filter(|line| !line.trim().is_empty()).count()
 }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// The key in sessionStorage under which the text survives a reload, or a visit to a lab.
 const DRAFT_KEY: &str = "faultline.notes";
-/// Later lines get no number or background, because laying those out would slow down every key.
+/// A longer text gets no line numbers or backgrounds, because laying those out would slow down every key.
 const N_MARKED_LINES: usize = 3_000;
 /// An edit that keeps so many characters at either end of a file's text has not replaced it.
 const N_KEPT_CHARS: usize = 12;
@@ -80,11 +80,10 @@ impl Source {
 /// Renders the field. A copy of its text lies behind it, with a line number and a background for each line.
 pub fn source_field(source: &Source, parsed: Option<&ParsedDeck>, on_change: &Callback<Source>) -> Html {
     let text = if source.is_shown() { &*source.text } else { "" };
-    let roles = line_roles(text, parsed);
-    let lines = text
-        .splitn(N_MARKED_LINES + 1, '\n')
-        .zip(roles.into_iter().chain([""]))
-        .map(|(line, class)| html! { <div {class}>{ line }</div> });
+    let is_long = text.lines().count() > N_MARKED_LINES;
+    let marked = if is_long { "" } else { text };
+    let lines =
+        marked.split('\n').zip(line_roles(marked, parsed)).map(|(line, class)| html! { <div {class}>{ line }</div> });
 
     let before = source.clone();
     let oninput = on_change
@@ -96,7 +95,7 @@ pub fn source_field(source: &Source, parsed: Option<&ParsedDeck>, on_change: &Ca
     };
 
     html! {
-        <div class={classes!("notes-source", text.is_empty().then_some("empty"))}>
+        <div class={classes!("notes-source", text.is_empty().then_some("empty"), is_long.then_some("long"))}>
             <div class="notes-editor">
                 <div class="mirror" aria-hidden="true">{ for lines }</div>
                 <textarea aria-label="Your notes" spellcheck="false" value={text.to_owned()} {oninput} />
@@ -106,9 +105,9 @@ pub fn source_field(source: &Source, parsed: Option<&ParsedDeck>, on_change: &Ca
     }
 }
 
-/// Returns the CSS class of each line that is marked.
+/// Returns the CSS class of each line.
 fn line_roles(text: &str, parsed: Option<&ParsedDeck>) -> Vec<&'static str> {
-    let mut roles = vec![""; text.split('\n').take(N_MARKED_LINES).count()];
+    let mut roles = vec![""; text.split('\n').count()];
     let Some(parsed) = parsed else { return roles };
 
     let unanswered = parsed.unanswered.iter().map(|question| question.line);

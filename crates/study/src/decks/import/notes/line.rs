@@ -83,6 +83,10 @@ fn special_blocks(text: &str) -> Vec<(Range<usize>, Block)> {
 
     let start = front_matter_end.unwrap_or_default();
     let mut blocks = Vec::from_iter(front_matter_end.map(|end| (0..end, Block::FrontMatter)));
+    if !["```", "~~~", "$$"].iter().any(|fence| text.contains(fence)) {
+        return blocks;
+    }
+
     for (event, range) in Parser::new_ext(&text[start..], Options::ENABLE_MATH).into_offset_iter() {
         let range = start + range.start..start + range.end;
         match event {

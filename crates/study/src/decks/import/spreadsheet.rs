@@ -505,12 +505,7 @@ mod tests {
                 q-5hw2ngh,x,y
             "#]],
         );
-        check(
-            "",
-            expect![[r#"
-
-            "#]],
-        );
+        assert_eq!(parse_ok("").n_questions(), 0);
         check(
             "question,answer,wrong 1,wrong 2,why wrong 3\nq,r,r,,\nq2,r,w,w,\nq3,r,,,because\n",
             expect![[r#"

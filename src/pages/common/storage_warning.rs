@@ -72,7 +72,7 @@ fn loss_warning(handle: &ProgressHandle, reminder_title: &'static str, button_na
 fn new_tab_offer(link: String, backup_button: Html) -> Html {
     let explanation = "Your browser keeps work that you do here apart from your other work, and may delete it when it \
                        closes. Work in a new tab instead. If you have already begun here, save your work as a file, and \
-                       import it there under Quiz, Settings and backup.";
+                       import it there under Quiz, Change, Settings and backup.";
     let actions = html! {
         <p class="actions">
             <a key="new-tab" class="button primary" href={link} target="_blank" rel="noopener">{ "Open in a new tab" }</a>

@@ -14,7 +14,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 const EXPLANATION: &str = "Your stories, courses and decks are stored only in this browser, which may delete them without \
-                           asking. Save them as one file. Restore it under Quiz, Settings and backup.";
+                           asking. Save them as one file. Restore it under Quiz, Change, Settings and backup.";
 
 /// The reminder, while a backup is due and the browser refuses persistent storage. It needs a `ProgressProvider`.
 #[component]

@@ -159,38 +159,22 @@ impl Planner<'_> {
 
     fn teaching_step(&self, teaching: Teaching) -> NextStep {
         let step = match teaching {
-            Teaching::Story(lab) => {
-                let progress = self.activity.lab(lab);
-                let to = (Route::Lab(lab), progress.query());
-                let step = NextStep::new(
-                    StepKind::Story(lab),
-                    to,
-                    "a story",
-                    lab.title,
-                    lab.question,
-                    lab.summary().minutes.into(),
-                );
-                match progress.step {
-                    Some(nth) => {
-                        NextStep { place: format!("You stopped at step {nth} of {}", progress.n_steps), ..step }
-                    }
-                    None => step,
-                }
-            }
-            Teaching::Lesson(topic) => {
-                let outline = content::outline(topic);
-                let to = (Route::Topic(topic), String::new());
-                NextStep::new(
-                    StepKind::Lesson,
-                    to,
-                    "a lesson",
-                    topic.title,
-                    outline.question,
-                    outline.lesson_minutes.into(),
-                )
-            }
+            Teaching::Story(lab) => self.story_step(lab),
+            Teaching::Lesson(topic) => lesson_step(topic),
         };
         NextStep { topic: Some(teaching.topic()), ..step }
+    }
+
+    fn story_step(&self, lab: &'static Lab) -> NextStep {
+        let progress = self.activity.lab(lab);
+        let to = (Route::Lab(lab), progress.query());
+        let minutes = lab.summary().minutes.into();
+        let step = NextStep::new(StepKind::Story(lab), to, "a story", lab.title, lab.question, minutes);
+
+        match progress.step {
+            Some(nth) => NextStep { place: format!("You stopped at step {nth} of {}", progress.n_steps), ..step },
+            None => step,
+        }
     }
 
     fn remedy_step(&self, remedy: &Remedy) -> NextStep {
@@ -262,6 +246,12 @@ impl Planner<'_> {
         let step = self.first_teaching().or_else(cards).unwrap_or_else(sheet_step);
         NextStep { place: "That is all for today. If you want more:".to_owned(), ..step }
     }
+}
+
+fn lesson_step(topic: &'static Topic) -> NextStep {
+    let outline = content::outline(topic);
+    let to = (Route::Topic(topic), String::new());
+    NextStep::new(StepKind::Lesson, to, "a lesson", topic.title, outline.question, outline.lesson_minutes.into())
 }
 
 fn sheet_step() -> NextStep {

@@ -29,6 +29,7 @@ pub fn parse(text: &str, options: ImportOptions) -> Result<ParsedDeck, ImportBlo
         return Ok(if beats_named_format(&notes, &deck) { notes } else { deck });
     }
 
+    // No table would beat these notes, and reading a long text as one is slow.
     if !notes.cards.is_empty() && !text.contains('\t') && reads_most_lines(&notes, text) {
         return Ok(notes);
     }
